@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -51,7 +51,7 @@ func readCorpus(t *testing.T) (entries []corpusEntry) {
 				rest, isOption := strings.CutPrefix(line, "place: ")
 				key, value, ok := strings.Cut(rest, " =")
 				require.True(t, ok, line)
-				pair := calc.Pair{Key: unquote(key), Value: unquote(strings.TrimPrefix(value, " "))}
+				pair := core.Pair{Key: unquote(key), Value: unquote(strings.TrimPrefix(value, " "))}
 				if isOption {
 					e.options = append(e.options, pair)
 				} else {

@@ -9,6 +9,5 @@
 // defaults. [Run] returns an [Answer] with the peak, the steady state and the worst case.
 //
 // The model is a pure function: it does no I/O, reads no clock, and gives the same result on every
-// platform. The simulation itself is in package sim, and quantities are in package units. Their
-// types are available here under the same names.
+// platform. The simulation itself is in package sim, and quantities are in package units.
 package calc

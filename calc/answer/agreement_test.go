@@ -12,21 +12,22 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func pairs(text string) (settings []calc.Pair) {
+func pairs(text string) (settings []core.Pair) {
 	for field := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(field, "=")
-		settings = append(settings, calc.Pair{Key: key, Value: value})
+		settings = append(settings, core.Pair{Key: key, Value: value})
 	}
 	return settings
 }
@@ -151,9 +152,9 @@ func checkSameFullestLogDirectory(t require.TestingT, c cluster, sized *answer.A
 }
 
 func checkSameVerdict(t *rapid.T, c cluster, sized *answer.Answer) {
-	percent := rapid.SampledFrom([]calc.Bytes{70, 99, 101}).Draw(t, "percent")
-	dirs := calc.Bytes(strings.Count(c.settings, "/"))
-	disk := "disk=" + strconv.FormatInt(int64(max(sized.Fullest.Peak*percent/100, calc.GiB)*dirs), 10)
+	percent := rapid.SampledFrom([]units.Bytes{70, 99, 101}).Draw(t, "percent")
+	dirs := units.Bytes(strings.Count(c.settings, "/"))
+	disk := "disk=" + strconv.FormatInt(int64(max(sized.Fullest.Peak*percent/100, units.GiB)*dirs), 10)
 	s := c.load(disk)
 	want := ask(t, s, answer.Cluster{}).Status
 	assert.Equal(t, percent < 100, want == answer.Fails)
@@ -169,28 +170,28 @@ func checkSameVerdict(t *rapid.T, c cluster, sized *answer.Answer) {
 }
 
 func checkEveryFixFits(t *rapid.T, c cluster, sized *answer.Answer) {
-	s := c.load("disk=" + strconv.FormatInt(int64(max(sized.Fullest.Peak*7/10, calc.GiB))*int64(strings.Count(c.settings, "/")), 10))
-	var fixes [][]calc.Pair
+	s := c.load("disk=" + strconv.FormatInt(int64(max(sized.Fullest.Peak*7/10, units.GiB))*int64(strings.Count(c.settings, "/")), 10))
+	var fixes [][]core.Pair
 	for _, v := range ask(t, s, answer.Service{ID: "apache-kafka"}).Detail.([]provider.Verdict) {
 		for _, f := range v.Fixes {
-			fixes = append(fixes, append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...))
+			fixes = append(fixes, append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...))
 		}
 	}
 	for _, finding := range ask(t, s, answer.Partition{}).Findings(t.Context()) {
 		for _, remedy := range finding.Remedies {
-			var settings []calc.Pair
+			var settings []core.Pair
 			for _, f := range remedy.Settings {
 				if link.IsTopicSetting(f.Key) {
 					f.Key = "orders:" + f.Key
 				}
-				settings = append(settings, calc.Pair{Key: f.Key, Value: f.Value})
+				settings = append(settings, core.Pair{Key: f.Key, Value: f.Value})
 			}
 			if finding.ID == "disk-full" {
 				fixes = append(fixes, settings)
 			}
 		}
 	}
-	require.True(t, slices.ContainsFunc(fixes, func(f []calc.Pair) bool { return f[0].Key == "disk" }))
+	require.True(t, slices.ContainsFunc(fixes, func(f []core.Pair) bool { return f[0].Key == "disk" }))
 	for _, fix := range fixes {
 		assert.Equal(t, answer.OK, ask(t, s.With(nil, fix...), answer.Cluster{}).Status, "%v", fix)
 	}
@@ -208,6 +209,6 @@ func TestCompactedReplicasAreCleanedOneAtATime(t *testing.T) {
 		assert.Equal(t, answer.OK, a.Status, "%T", q)
 	}
 	one := scenarioOf(settings + " partitions=3 topic.produce=300kB/s")
-	assert.Equal(t, 3*ask(t, one, answer.Partition{}).Detail.(*calc.Answer).Timeline.Peak().Allocated.Bytes, ask(t, one, answer.Cluster{}).Fullest.Peak,
+	assert.Equal(t, 3*ask(t, one, answer.Partition{}).Detail.(*core.Answer).Timeline.Peak().Allocated.Bytes, ask(t, one, answer.Cluster{}).Fullest.Peak,
 		"three copies can exist together")
 }

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var questions = map[string]answer.Question{
@@ -85,7 +85,7 @@ func TestDoubledThroughputHasOneFigure(t *testing.T) {
 		var simulated struct {
 			Disk struct {
 				Doubled struct {
-					FullAfter calc.Millis `json:"full_t_ms"`
+					FullAfter units.Millis `json:"full_t_ms"`
 				}
 			}
 		}

@@ -10,15 +10,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var stayAtMost = regexp.MustCompile(`Records stay +(\S.*?) +at most`)
 
 // printedBound returns the age that the first screen of a topic calls its maximum, or 0.
-func printedBound(t *testing.T, settings string) (bound calc.Millis) {
+func printedBound(t *testing.T, settings string) (bound units.Millis) {
 	var screen strings.Builder
 	require.NoError(t, answer.Terminal{}.Write(&screen, ask(t, load(settings), answer.Partition{})))
 	match := stayAtMost.FindStringSubmatch(screen.String())
@@ -26,7 +27,7 @@ func printedBound(t *testing.T, settings string) (bound calc.Millis) {
 		return 0
 	}
 	for words := strings.Fields(match[1]); len(words) > 0; words = words[2:] {
-		part, err := calc.ParseMillis(words[0] + words[1])
+		part, err := units.ParseMillis(words[0] + words[1])
 		require.NoError(t, err, match[0])
 		bound += part
 	}
@@ -35,13 +36,13 @@ func printedBound(t *testing.T, settings string) (bound calc.Millis) {
 
 func TestNoTimingOfTheRetentionCheckExceedsAtMost(t *testing.T) {
 	testsize.Slow(t)
-	assert.Equal(t, 75*calc.Minute, printedBound(t, "retention=1h segment.ms=10min throughput=1MB/s"))
+	assert.Equal(t, 75*units.Minute, printedBound(t, "retention=1h segment.ms=10min throughput=1MB/s"))
 
 	random := rand.New(rand.NewPCG(95, 2))
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	draws, bounds := testsize.Pick(60, 600), 0
 	for range draws {
-		interval := calc.Millis(1+random.IntN(20)) * calc.Minute
+		interval := units.Millis(1+random.IntN(20)) * units.Minute
 		settings := fmt.Sprintf("retention.ms=%dmin throughput=%s log.retention.check.interval.ms=%d horizon=3d %s %s %s",
 			1+random.IntN(300), pick("1B/s", "40B/s", "10kB/s", "1MB/s", "7MB/s"), interval,
 			pick("", "segment.ms=10min", "segment.ms=47min", "segment.bytes=100MB", "segment.ms=1h segment.jitter.ms=20min"),
@@ -54,7 +55,7 @@ func TestNoTimingOfTheRetentionCheckExceedsAtMost(t *testing.T) {
 		bounds++
 		for range 8 {
 			timed := fmt.Sprintf("%s log.initial.task.delay.ms=%d", settings, random.Int64N(int64(interval)))
-			simulated := ask(t, load(timed), answer.Partition{}).Detail.(*calc.Answer)
+			simulated := ask(t, load(timed), answer.Partition{}).Detail.(*core.Answer)
 			assert.LessOrEqual(t, simulated.Timeline.Ages().Readable.High, bound, timed)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -89,7 +89,7 @@ func TestAnAssumedTargetIsListed(t *testing.T) {
 	t.Parallel()
 	q := asked{question: answer.Cluster{}, settings: "brokers=3 disk=1TB disk.used=50% disk.growth=3GB/day "}
 	for disks, want := range map[string]bool{"disk.max=4TB ": true, "disk.max=4TB auto.scaling.target=60 ": false, "": false} {
-		isListed := slices.ContainsFunc(q.on(t, disks).Assumed, func(a calc.Assumption) bool { return a.Key == "auto.scaling.target" })
+		isListed := slices.ContainsFunc(q.on(t, disks).Assumed, func(a core.Assumption) bool { return a.Key == "auto.scaling.target" })
 		assert.Equal(t, want, isListed, disks)
 	}
 }

@@ -12,9 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // scaling is a cluster on Amazon MSK with autoscaling. Its sizes are in GiB. Its twin has no autoscaling, but disks of the maximum size.
@@ -262,7 +263,7 @@ func TestTheBoundsOfAutoscaling(t *testing.T) {
 	assertDate(t, atTheLargestDisk, q.on(t, "disk.max=100TiB ").Brief().Headline)
 	assumed := q.on(t, "auto.scaling.target=60 ")
 	assertDate(t, atTheLargestDisk, assumed.Brief().Headline)
-	assert.True(t, slices.ContainsFunc(assumed.Assumed, func(a calc.Assumption) bool { return a.Key == "disk.max" }))
+	assert.True(t, slices.ContainsFunc(assumed.Assumed, func(a core.Assumption) bool { return a.Key == "disk.max" }))
 }
 
 func TestASolvedDiskLeavesOutTheMaximum(t *testing.T) {
@@ -278,7 +279,7 @@ func TestAFixKeepsAsMuchRetentionAsASolvedValue(t *testing.T) {
 	const cluster = "brokers=3 disk=1000GiB disk.max=4TiB throughput=5MiB/s partitions=12 replicas=3 "
 	retentionOf := func(value string) float64 {
 		t.Helper()
-		retention, err := calc.ParseMillis(value)
+		retention, err := units.ParseMillis(value)
 		require.NoError(t, err)
 		return float64(retention)
 	}

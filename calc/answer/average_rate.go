@@ -3,11 +3,12 @@ package answer
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // addAverageRate offers the other meaning of a throughput beside a typed daily peak. It counts as that of the other hours, but a
@@ -17,10 +18,10 @@ func addAverageRate(d *brief.Draft, j *job, all *cluster.Description) {
 		in := all.TopicInput(&t)
 		peak, length := fit.DailyPeakOf(in)
 		return !peak.Zero() && !in.IsSet(notation.PeakIncluded.Key) && peak.Records() == t.Produce.Records() &&
-			t.Produce.Above(peak.Scaled(int64(length), int64(calc.Day)))
+			t.Produce.Above(peak.Scaled(int64(length), int64(units.Day)))
 	}
 	if j.in.Given("topic.peak") != nil && j.in.Given(notation.PeakIncluded.Key) == nil && slices.ContainsFunc(all.Topics, mayBeAverage) {
-		step := brief.Step{Type: arguments([]calc.Pair{notation.PeakIncluded}), For: "if the throughput is the daily average"}
+		step := brief.Step{Type: arguments([]core.Pair{notation.PeakIncluded}), For: "if the throughput is the daily average"}
 		d.Add(brief.Entry{Rank: brief.Note, Next: []brief.Step{step}})
 	}
 }

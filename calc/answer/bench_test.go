@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -46,7 +46,7 @@ func runningCluster() []inventory.Source {
 }
 
 func BenchmarkRunningCluster(b *testing.B) {
-	in := answer.Input{Files: runningCluster(), Settings: []calc.Pair{{Key: "disk", Value: "80TB"}}}
+	in := answer.Input{Files: runningCluster(), Settings: []core.Pair{{Key: "disk", Value: "80TB"}}}
 	for b.Loop() {
 		a, err := answer.Ask(context.Background(), answer.Load(in), answer.Cluster{})
 		require.NoError(b, err)

@@ -13,10 +13,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // sizeAfter returns the size in GB that follows some words in a brief, or 0 if it lacks them.
@@ -26,7 +26,7 @@ func sizeAfter(t *testing.T, words string, b answer.Brief) float64 {
 	if said == nil {
 		return 0
 	}
-	size, err := calc.ParseBytes(strings.ReplaceAll(said[1], " ", ""))
+	size, err := units.ParseBytes(strings.ReplaceAll(said[1], " ", ""))
 	require.NoError(t, err)
 	return float64(size) / 1e9
 }
@@ -194,8 +194,8 @@ func TestGuardsAFixOnApsaraMQKeepsWhatTheDiskHolds(t *testing.T) {
 	i := slices.IndexFunc(fixes, func(f answer.Fix) bool { return f.DeletesRecords })
 	require.GreaterOrEqual(t, i, 0)
 	assert.Contains(t, fixes[i].Effect, "above the recommended 70 %")
-	kept, err := calc.ParseMillis(pairs(fixes[i].Settings[0])[0].Value)
+	kept, err := units.ParseMillis(pairs(fixes[i].Settings[0])[0].Value)
 	require.NoError(t, err)
 	assert.Equal(t, answer.OK, check("retention="+kept.Text()).Status)
-	assert.Equal(t, answer.Fails, check("retention="+(kept+calc.Hour).Text()).Status)
+	assert.Equal(t, answer.Fails, check("retention="+(kept+units.Hour).Text()).Status)
 }

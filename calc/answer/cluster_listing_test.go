@@ -6,16 +6,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestSpaceOutsideReplicasIsNotFree(t *testing.T) {
 	t.Parallel()
 	r := askAbout(t, answer.Cluster{}, "topic.produce=10GB/d", `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/a",
 		"totalBytes":1000000000000,"usableBytes":20000000000,"partitions":[{"partition":"t-0","size":10000000000}]}]}]}`).Detail.(*fleet.Result)
-	assert.InEpsilon(t, int64(2*calc.Day), int64(r.Dirs[0].Crosses[len(fleet.Levels)-1]), 0.05, "20 GB are free")
+	assert.InEpsilon(t, int64(2*units.Day), int64(r.Dirs[0].Crosses[len(fleet.Levels)-1]), 0.05, "20 GB are free")
 }
 
 func TestThresholdThatIsPassedAtTheStart(t *testing.T) {
@@ -31,6 +31,6 @@ func TestOnlyKafkasPolicyFillsADirectory(t *testing.T) {
 	t.Parallel()
 	r := askAbout(t, answer.Cluster{}, "", `{"format":"partsize-cluster/1","horizon":"10d","internal":false,"brokers":[{"log.dirs":"/a,/b","size":"400GiB"}],
 		"topics":[{"name":"x","partitions":4,"produce":"1MiB/s","weights":[8,1,8,1]}]}`).Detail.(*fleet.Result)
-	assert.NotEqual(t, calc.Never, r.Choices[0].Full)
-	assert.Equal(t, calc.Never, r.Choices[1].Full)
+	assert.NotEqual(t, units.Never, r.Choices[0].Full)
+	assert.Equal(t, units.Never, r.Choices[1].Full)
 }

@@ -10,8 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // comparedWith compares one topic with a change of it.
@@ -32,7 +33,7 @@ func TestComparedBrokersShareAnEvenPartitionCount(t *testing.T) {
 		for _, disk := range []string{"", "disk=20TB"} {
 			baseline := fmt.Sprintf("throughput=15MB/s retention=7d replicas=3 brokers=%d %s", c.from, disk)
 			a := comparedWith(t, answer.Input{Settings: pairs(baseline)}, fmt.Sprintf("brokers=%d", c.to))
-			for _, side := range a.Detail.([2]*calc.Answer) {
+			for _, side := range a.Detail.([2]*core.Answer) {
 				assert.Equal(t, c.partitions, side.Scenario.Partitions(), baseline)
 			}
 			bars := a.Brief().Bars
@@ -60,7 +61,7 @@ func TestComparisonAssumesOneEdition(t *testing.T) {
 		isShared bool
 	}{{"7d", "8d", 1, true}, {"8d", "7d", 1, true}, {"3d", "7d", 3, false}, {"8d", "9d", 1, false}} {
 		a := comparedWith(t, answer.Input{Service: "apsaramq", Settings: pairs("produce=20KiB/s retention.ms=" + c.from)}, "retention.ms="+c.to)
-		for _, side := range a.Detail.([2]*calc.Answer) {
+		for _, side := range a.Detail.([2]*core.Answer) {
 			assert.Equal(t, c.copies, side.Scenario.ReplicationFactor(), c)
 		}
 		b := a.Brief()
@@ -96,7 +97,7 @@ func TestComparedClustersShareAssumedCounts(t *testing.T) {
 func TestAChangeForAllTopicsIsNeverDroppedInSilence(t *testing.T) {
 	t.Parallel()
 	const shared = "orders:throughput=5MB/s clicks:throughput=2MB/s partitions=12 brokers=3 disk=20TB retention=1d replicas=3 "
-	peakOf := func(settings string) calc.Bytes {
+	peakOf := func(settings string) units.Bytes {
 		return ask(t, load(settings), answer.Cluster{AnswerOnly: true}).Fullest.Peak
 	}
 	for _, c := range []struct{ key, from, to string }{
@@ -177,9 +178,9 @@ func TestAShorterRetentionTimeDeletesNothingBehindASizeLimit(t *testing.T) {
 		hours := 1 + rng.IntN(48)
 		baseline := fmt.Sprintf("throughput=%dkB/s retention=7d retention.bytes=%dGB partitions=6 replicas=1", 200+rng.IntN(4000), 1+rng.IntN(20))
 		a := comparedWith(t, answer.Input{Settings: pairs(baseline)}, fmt.Sprintf("retention=%dh", hours))
-		oldest := a.Detail.([2]*calc.Answer)[0].Timeline.Ages().Readable.High
+		oldest := a.Detail.([2]*core.Answer)[0].Timeline.Ages().Readable.High
 		saysLoss := strings.HasPrefix(a.Brief().Headline, "The change deletes records")
-		if retention := calc.Millis(hours) * calc.Hour; oldest > retention {
+		if retention := units.Millis(hours) * units.Hour; oldest > retention {
 			assert.True(t, saysLoss, baseline, hours)
 		} else if oldest < retention/2 {
 			assert.False(t, saysLoss, baseline, hours)
@@ -211,7 +212,7 @@ func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
 			b := a.Brief()
 			assert.Contains(t, b.Headline, says, change)
 			assert.InEpsilon(t, float64(b.Bars[1].Peak), float64(a.Fullest.Peak), 0.01, change)
-			assert.IsType(t, [2]*calc.Answer{}, a.Detail, "a program still gets the figures of the named topic")
+			assert.IsType(t, [2]*core.Answer{}, a.Detail, "a program still gets the figures of the named topic")
 		}
 		alone := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs("clicks:retention=12h disk=6TB")...)})
 		assert.Contains(t, alone.Brief().Headline, "The change deletes records of clicks. The data fits")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -18,7 +18,7 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 		return
 	}
 	first, subject := topics[0], "the throughput" //text:yes
-	var settings []calc.Pair
+	var settings []core.Pair
 	for _, t := range topics {
 		settings = append(settings, t.OnDisk(t.Name+":")...) // the name overrides every other value
 	}
@@ -27,7 +27,7 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 		prefix, subject = "", first.Written
 	}
 	// Without the ratio, the answer does not propose to divide the throughput once more.
-	step := append(first.OnDisk(prefix), calc.Pair{Key: prefix + "compression.ratio", Value: "1"})
+	step := append(first.OnDisk(prefix), core.Pair{Key: prefix + "compression.ratio", Value: "1"})
 	entry := brief.Entry{Rank: brief.Doubt, Covers: []string{"compression.ratio"}}
 	if all.WithRest() != nil { // a lower throughput would only leave more of today's data unexplained
 		q = nil
@@ -45,7 +45,7 @@ func addCompressed(d *brief.Draft, j *job, q Question, all *cluster.Description)
 	d.Add(entry)
 }
 
-func arguments(settings []calc.Pair) string {
+func arguments(settings []core.Pair) string {
 	var all []string
 	for _, p := range settings {
 		all = append(all, p.Key+"="+p.Value)

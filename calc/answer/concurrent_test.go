@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -55,9 +55,9 @@ func requests(t *testing.T) map[string]request {
 		"a pull request": {input("topic.produce=5MB/s brokers=3 disk=500GB"),
 			these(answer.Diff{Before: []inventory.Source{manifest("86400000")}, After: []inventory.Source{manifest("604800000")}})},
 		"a snapshot": {input("", sourcesOf(t, "../../docs/examples/snapshot.json")...),
-			these(answer.Scan{Remedy: true}, answer.Scan{Free: 200 * calc.GiB}, answer.Cluster{}, answer.Size{For: "disk"})},
+			these(answer.Scan{Remedy: true}, answer.Scan{Free: 200 * units.GiB}, answer.Cluster{}, answer.Size{For: "disk"})},
 		"a stopped broker": {input("", sourcesOf(t, "../../docs/examples/stopped.json", "../../docs/examples/broker-1.txt")...),
-			these(answer.Scan{}, answer.Scan{Free: 100 * calc.MiB})},
+			these(answer.Scan{}, answer.Scan{Free: 100 * units.MiB})},
 	}
 }
 

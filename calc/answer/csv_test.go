@@ -15,17 +15,18 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // csvCurves is the last column of a CSV: for each log directory as BROKER:PATH, and as the highest of them in each interval.
 type csvCurves struct {
 	byDir    map[string][]float64
 	highest  []float64
-	ends     []calc.Millis
+	ends     []units.Millis
 	firstLow float64 // of the first row
 }
 
@@ -44,7 +45,7 @@ func csvCurvesOf(t *testing.T, s *answer.Scenario, q answer.Question) (*answer.A
 		require.NoError(t, err)
 		if row[0] != rows[i][0] {
 			end, _ := strconv.ParseInt(row[1], 10, 64)
-			c.highest, c.ends = append(c.highest, 0), append(c.ends, calc.Millis(end))
+			c.highest, c.ends = append(c.highest, 0), append(c.ends, units.Millis(end))
 		}
 		c.highest[len(c.highest)-1] = max(c.highest[len(c.highest)-1], high)
 		if len(row) == 6 {
@@ -54,7 +55,7 @@ func csvCurvesOf(t *testing.T, s *answer.Scenario, q answer.Question) (*answer.A
 	return a, c
 }
 
-func (c csvCurves) at(t calc.Millis) float64 {
+func (c csvCurves) at(t units.Millis) float64 {
 	i, _ := slices.BinarySearch(c.ends, t)
 	return c.highest[i]
 }
@@ -70,7 +71,7 @@ func TestTheCSVOfAGrowthRisesFromToday(t *testing.T) {
 			assert.InEpsilon(t, 800e9, curve[0], 0.01, "%s %s", service, dir)
 			assert.InEpsilon(t, 800e9+365*2e9, curve[len(curve)-1], 0.01, "%s %s", service, dir)
 		}
-		assert.InEpsilon(t, 1000e9, c.at(100*calc.Day), 0.01, service)
+		assert.InEpsilon(t, 1000e9, c.at(100*units.Day), 0.01, service)
 	}
 }
 
@@ -81,7 +82,7 @@ func TestTheCSVOfAnInstanceIsOneCurve(t *testing.T) {
 	_, c := csvCurvesOf(t, answer.Load(in), answer.Cluster{})
 	assert.Equal(t, []string{":"}, slices.Collect(maps.Keys(c.byDir)))
 	assert.InEpsilon(t, 1200e9, c.highest[0], 0.01)
-	assert.InEpsilon(t, 1400e9, c.at(100*calc.Day), 0.01)
+	assert.InEpsilon(t, 1400e9, c.at(100*units.Day), 0.01)
 }
 
 func TestTheCSVOfAChangeKeepsTheLevelOfEachDisk(t *testing.T) {
@@ -156,6 +157,6 @@ func TestTheCSVOfATieredTopicHasItsRemoteStorage(t *testing.T) {
 	t.Parallel()
 	in := answer.InputOf("produce=1MB/s", "remote.storage.enable=true", "local.retention.ms=1h", "horizon=2d")
 	a, c := csvCurvesOf(t, answer.Load(in), answer.Partition{})
-	assert.EqualValues(t, a.Detail.(*calc.Answer).Timeline.Peak().Remote.Bytes, slices.Max(c.highest))
+	assert.EqualValues(t, a.Detail.(*core.Answer).Timeline.Peak().Remote.Bytes, slices.Max(c.highest))
 	assert.InEpsilon(t, 2*86.4e9, slices.Max(c.highest), 0.02)
 }

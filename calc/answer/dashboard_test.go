@@ -11,12 +11,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func dashboardOf(settings string, files ...inventory.Source) *answer.Scenario {
@@ -41,7 +41,7 @@ func assertGrowsTo(t *testing.T, a *answer.Answer, today, level float64) {
 	assert.InDelta(t, today, float64(c.Course[0]), level/100, "start of the curve")
 	assert.InEpsilon(t, level, float64(c.Course[len(c.Course)-1]), 0.01, "end of the curve")
 	crosses, marked := usage.FirstAt(c.Course, disk.Size, c.Span), usage.CourseOf(c.Change).FullAt
-	assert.InDelta(t, float64(crosses), float64(marked), float64(calc.Day), "date on the curve")
+	assert.InDelta(t, float64(crosses), float64(marked), float64(units.Day), "date on the curve")
 }
 
 func TestDashboardFiguresFollowArithmetic(t *testing.T) {

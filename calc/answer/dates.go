@@ -6,10 +6,10 @@ import (
 	"io"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives programs the dates of a headline, and keeps the other fields of the JSON from contradicting them.
@@ -17,7 +17,7 @@ import (
 // Date is when something happens to a disk. In JSON, it is null if that is never, and absent if it is not known.
 type Date struct {
 	IsKnown bool
-	At      calc.Millis // may be [calc.Never]
+	At      units.Millis // may be [units.Never]
 }
 
 // MarshalJSON returns the milliseconds, or null.
@@ -25,13 +25,13 @@ func (d Date) MarshalJSON() ([]byte, error) { return json.Marshal(d.time()) }
 
 // UnmarshalJSON is the inverse of [Date.MarshalJSON].
 func (d *Date) UnmarshalJSON(data []byte) error {
-	*d = Date{IsKnown: true, At: calc.Never}
+	*d = Date{IsKnown: true, At: units.Never}
 	return json.Unmarshal(data, &d.At)
 }
 
 // time returns nil unless it happens at a known time.
-func (d Date) time() *calc.Millis {
-	if !d.IsKnown || d.At == calc.Never {
+func (d Date) time() *units.Millis {
+	if !d.IsKnown || d.At == units.Never {
 		return nil
 	}
 	return &d.At

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // datedJSON has the fields of any answer that say whether and when a disk is full.
@@ -23,7 +23,7 @@ type datedJSON struct {
 	Normal   *datedCase
 	Failures []datedCase
 	Disk     *struct {
-		Full *calc.Millis `json:"full_t_ms"`
+		Full *units.Millis `json:"full_t_ms"`
 	}
 	Brief answer.Brief
 }
@@ -42,8 +42,8 @@ func TestTheDatesOfAGrowthAreNumbers(t *testing.T) {
 	t.Parallel()
 	// 600 GB are left below the limit, and 1,400 GB in all.
 	j := datesOf(t, ask(t, load("brokers=6 disk=4TB disk.used=2.6TB disk.growth=15GB/day"), answer.Size{}))
-	assert.InEpsilon(t, 1400./15, float64(j.Brief.Full.At)/float64(calc.Day), 0.01)
-	assert.InEpsilon(t, 600./15, float64(j.Brief.AboveLimit.At)/float64(calc.Day), 0.01)
+	assert.InEpsilon(t, 1400./15, float64(j.Brief.Full.At)/float64(units.Day), 0.01)
+	assert.InEpsilon(t, 600./15, float64(j.Brief.AboveLimit.At)/float64(units.Day), 0.01)
 	assert.Equal(t, j.Brief.Headline, j.Headline)
 	assert.Equal(t, &datedCase{Full: true}, j.Normal)
 }
@@ -79,7 +79,7 @@ var (
 
 // spokenRange returns the times that a date in a headline can stand for: it may be rounded to its last unit.
 func spokenRange(t *testing.T, text string) (low, high float64) {
-	units := map[string]calc.Millis{"year": 365 * calc.Day, "month": 30 * calc.Day, "day": calc.Day, "hour": calc.Hour, "minute": calc.Minute, "second": 1000}
+	units := map[string]units.Millis{"year": 365 * units.Day, "month": 30 * units.Day, "day": units.Day, "hour": units.Hour, "minute": units.Minute, "second": 1000}
 	var sum, unit float64
 	for words := strings.Fields(text); len(words) > 0; words = words[2:] {
 		n, err := strconv.ParseFloat(words[0], 64)
@@ -134,8 +134,8 @@ func TestTheDatesAgreeWithTheHeadlineAndTheOtherFields(t *testing.T) {
 				stated++
 			}
 		}
-		never := answer.Date{IsKnown: true, At: calc.Never}
-		isSoon := func(d answer.Date) bool { return d.IsKnown && d.At < 360*calc.Day }
+		never := answer.Date{IsKnown: true, At: units.Never}
+		isSoon := func(d answer.Date) bool { return d.IsKnown && d.At < 360*units.Day }
 		assert.False(t, b.Full == never && b.Status != "ok" && b.Status != "tight", about)
 		assert.False(t, b.AboveLimit == never && b.Status != "ok", about)
 		assert.False(t, isSoon(b.Full) && (b.Status == "ok" || b.Status == "tight"), about)

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file tells a solved value and an export when today's disks are full. A comparison has that date in a bar.
@@ -71,7 +71,7 @@ func (s *Scenario) deadlineOf(ctx context.Context, today *scenario.Scenario) []s
 
 // movesDeadline returns that date for the planned moves, or nil if the guide's own warnings have it.
 func (r *resolvedPlan) movesDeadline() brief.Part {
-	if g := r.guide; g.Full != calc.Never && !g.IsFullReported {
+	if g := r.guide; g.Full != units.Never && !g.IsFullReported {
 		return nil
 	}
 	return r.simulated.deadline()

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 )
 
 const decisionsFile = "testdata/decisions.txt"
@@ -62,10 +62,10 @@ func decideAll(t *testing.T, input string) []string {
 	}
 }
 
-func decisionSettings(words string) (settings []calc.Pair) {
+func decisionSettings(words string) (settings []core.Pair) {
 	for word := range strings.FieldsSeq(words) {
 		key, value, _ := strings.Cut(word, "=")
-		settings = append(settings, calc.Pair{Key: key, Value: value})
+		settings = append(settings, core.Pair{Key: key, Value: value})
 	}
 	return settings
 }

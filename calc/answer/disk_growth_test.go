@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func solvedFromToday(t *testing.T, baseline, changes string, q answer.Size) *answer.Answer {
@@ -117,7 +117,7 @@ func TestASolvedRetentionWithObservedGrowth(t *testing.T) {
 	const today = "brokers=6 disk=2TB disk.used=35% replicas=3 retention=7d disk.growth="
 	for growth, days := range map[string]float64{"1GB/d": 7 * 1600. / 1065, "3GB/d": 7 * (1600. - 1095) / 700} {
 		a := ask(t, answer.Load(answer.Input{Settings: pairs(today + growth)}), answer.Size{For: sizing.Retention})
-		assert.InEpsilon(t, days, float64(*a.Detail.(*sizing.Result).RetentionMs)/float64(calc.Day), 0.01)
+		assert.InEpsilon(t, days, float64(*a.Detail.(*sizing.Result).RetentionMs)/float64(units.Day), 0.01)
 		assert.Equal(t, days < 7, strings.Contains(a.Brief().Headline, "deletes"), a.Brief().Headline)
 	}
 	b := solvedFromToday(t, today+"10GB/d", "retention=8d", answer.Size{For: sizing.Retention, AnswerOnly: true}).Brief()

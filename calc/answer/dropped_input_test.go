@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestAChangeOfTheTimestampTypeIsCompared(t *testing.T) {
@@ -19,7 +19,7 @@ func TestAChangeOfTheTimestampTypeIsCompared(t *testing.T) {
 		return ordersKeptFor(6, 1, ", message.timestamp.after.max.ms: 9223372036854775807, message.timestamp.type: "+stamp)
 	}
 	change := changeOf(side("LogAppendTime"), side("CreateTime"))
-	change.MaxIncrease = new(calc.Bytes(100e9))
+	change.MaxIncrease = new(units.Bytes(100e9))
 	a := ask(t, loadAny("topic.produce=1MB/s timestamp.shift=30d brokers=3 disk=10TB"), change)
 	assert.Equal(t, answer.Fails, a.Status)
 	bars := a.Brief().Bars

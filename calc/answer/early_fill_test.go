@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var fullAfterTime = regexp.MustCompile(`(?:full|blocks writes) after(?: (\d+) hours?)?(?: (\d+) minutes?)?(?: (\d+) seconds?)?`)
@@ -55,7 +55,7 @@ func TestADiskThatFillsWithinTheFirstIntervalsGetsItsRealTime(t *testing.T) {
 		} {
 			assert.InEpsilon(t, seconds, secondsUntilFull(t, b), 0.05+60/seconds/4, "%s: %s%s", name, disks(1), whole)
 		}
-		assert.InEpsilon(t, seconds, float64(cluster.Plan().Cases[0].Disks[0].FullAt/calc.Second), 0.1, "the table of the page")
+		assert.InEpsilon(t, seconds, float64(cluster.Plan().Cases[0].Disks[0].FullAt/units.Second), 0.1, "the table of the page")
 	}
 }
 

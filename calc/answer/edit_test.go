@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/sizing"
@@ -34,7 +34,7 @@ func mixedPlan(question string) answer.Document {
 func TestAnEditedPlanHasTheAnswerOfAFreshLoad(t *testing.T) {
 	ofTopic := pairs("topic.produce=700kB/s partitions=40 replication.factor=2 retention.ms=200d segment.ms=1d produce.daily=50,150 skew=even")
 	ofCluster := pairs("brokers=9 disk=1TB racks=2 log.dirs=2 horizon=100d kafka.version=3.9 record.value=100 log.retention.check.interval.ms=1h")
-	check := func(r require.TestingT, question string, row int, edit calc.Pair) {
+	check := func(r require.TestingT, question string, row int, edit core.Pair) {
 		d := mixedPlan("disk")
 		d.Topics = append(d.Topics, answer.DocumentRow{Name: "measured", Settings: pairs("partitions=6 replication.factor=3 topic.size=900GB retention.ms=3d")})
 		everything := func() (string, *answer.Plan) {

@@ -1,7 +1,7 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -13,7 +13,7 @@ type Effect struct {
 }
 
 // EffectOf returns the effect of the change between the two simulations of a [Compare].
-func EffectOf(before, after *calc.Answer) Effect {
+func EffectOf(before, after *core.Answer) Effect {
 	e := effect.OfRuns(before, after)
 	return Effect{Caution: advice.Caution(e), LosesData: e.Loss == effect.Retained}
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // clusterForm is one way to enter a running cluster.
@@ -108,7 +108,7 @@ const fluidRecord, fluidLogStart = 1000, 1_000_000_000
 var fluidNow = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
 func (t fluidTopic) rollTime() time.Duration {
-	return min(time.Duration(float64(calc.GiB)*float64(t.partitions)/t.rate)*time.Second, 7*24*time.Hour)
+	return min(time.Duration(float64(units.GiB)*float64(t.partitions)/t.rate)*time.Second, 7*24*time.Hour)
 }
 
 func (t fluidTopic) age() time.Duration { return time.Duration(t.hours)*time.Hour + t.rollTime()/2 }
@@ -164,7 +164,7 @@ func (c fluidCluster) spreadsheet() (string, []inventory.Source) {
 func (c fluidCluster) describedTopics() (text string) {
 	for _, t := range c.topics {
 		text += fmt.Sprintf("Topic: %s\tPartitionCount: %d\tReplicationFactor: %d\tConfigs: segment.bytes=%d,segment.ms=604800000,retention.ms=%s\n",
-			t.name, t.partitions, c.replicas, int64(calc.GiB), t.retentionMs())
+			t.name, t.partitions, c.replicas, int64(units.GiB), t.retentionMs())
 		for n := range t.partitions {
 			ids := strings.Trim(fluidJSON(c.brokersOf(n)), "[]")
 			text += fmt.Sprintf("\tTopic: %s\tPartition: %d\tLeader: %d\tReplicas: %s\tIsr: %[4]s\n", t.name, n, c.brokersOf(n)[0], ids)

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A change to a cluster has the figures of simple arithmetic, however that cluster is entered. Some draws have uneven counts, growth or a short
@@ -216,10 +216,10 @@ func (q fluidQuestion) curve() (levels, settled []float64) {
 // slack is what segments, indexes and an inferred throughput may add to a level.
 func (q fluidQuestion) slack() float64 {
 	replicas := len(q.now.topics) * fluidPartitions * q.now.replicas / q.now.brokers
-	return 1.5*float64(replicas)*float64(calc.GiB) + q.old.disk/50
+	return 1.5*float64(replicas)*float64(units.GiB) + q.old.disk/50
 }
 
-func (q fluidQuestion) assertLevel(t *testing.T, name string, want float64, got calc.Bytes) {
+func (q fluidQuestion) assertLevel(t *testing.T, name string, want float64, got units.Bytes) {
 	t.Helper()
 	assert.GreaterOrEqual(t, float64(got), want-q.old.disk/100, name)
 	assert.LessOrEqual(t, float64(got), want+q.slack(), name)
@@ -291,17 +291,17 @@ func checkLevels(t *testing.T, q fluidQuestion, b answer.Brief) {
 
 func checkSettlingTime(t *testing.T, q fluidQuestion, b answer.Brief) {
 	levels, settled := q.curve()
-	lastOffBy := func(gap float64) (last calc.Millis) {
+	lastOffBy := func(gap float64) (last units.Millis) {
 		for hour, level := range levels {
 			if math.Abs(level-settled[hour%24]) > gap {
-				last = calc.Millis(hour) * calc.Hour
+				last = units.Millis(hour) * units.Hour
 			}
 		}
 		return last
 	}
-	wave, delay := slices.Max(settled)-slices.Min(settled), 10*calc.Hour // two segments of the slowest partition
+	wave, delay := slices.Max(settled)-slices.Min(settled), 10*units.Hour // two segments of the slowest partition
 	if q.form.hasPeak {
-		delay += calc.Day
+		delay += units.Day
 	}
 	assert.GreaterOrEqual(t, *b.Transition.SettlesAt, lastOffBy(q.slack()+wave))
 	assert.LessOrEqual(t, *b.Transition.SettlesAt, lastOffBy(1e6)+delay)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -18,6 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Change is a change of configs to export.
@@ -25,7 +26,7 @@ type Change struct {
 	// Before is the baseline. If it is nil, the settings of After are the change, and its files are the baseline.
 	Before, After *Scenario
 	// Restated are settings of After that are part of the change even if Before has them. The running cluster may not.
-	Restated []calc.Pair
+	Restated []core.Pair
 	// FromDefaults makes Kafka's defaults the baseline of the selected topic.
 	FromDefaults bool
 	// Write, if not nil, writes the change of each topic, for example as an edit of the file that declares it.
@@ -137,7 +138,7 @@ func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange
 
 // addedSettings returns the user's settings that are part of the change.
 func (c Change) addedSettings() link.Pairs {
-	var before []calc.Pair
+	var before []core.Pair
 	if c.Before != nil {
 		before = c.Before.in.Settings
 	}
@@ -152,10 +153,10 @@ func (c Change) ofOtherTopics(topic string) (keys []string) {
 	}
 	for _, p := range changed {
 		name, key, isNamed := names.CutTopic(p.Key)
-		row, _, known := calc.SettingOf(key)
+		row, _, known := core.SettingOf(key)
 		isOfNewTopic := slices.Contains(c.After.in.AddedTopics(), name)
 		isChange := isNamed && known && (!row.Own || isOfNewTopic || c.changesCount(name, row.Key, p.Value))
-		if isChange && name != topic && name != calc.MetadataTopicName && c.After.link == nil {
+		if isChange && name != topic && name != core.MetadataTopicName && c.After.link == nil {
 			keys = append(keys, p.Key)
 		}
 	}
@@ -172,7 +173,7 @@ func (c Change) changesCount(topic, key, value string) bool {
 
 // applied returns the cluster after the export of a topic. changed are the exported configs, which may reach fewer or more topics
 // than the settings that they were made from.
-func (c Change) applied(topic string, changed []calc.Pair) *Scenario {
+func (c Change) applied(topic string, changed []core.Pair) *Scenario {
 	if c.Running != nil {
 		return c.Running.With(nil, changed...)
 	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
@@ -183,7 +184,7 @@ func (c Change) applied(topic string, changed []calc.Pair) *Scenario {
 		return slices.Contains(c.After.in.AddedTopics(), name)
 	})
 	for _, p := range c.addedSettings() {
-		if row, synonym, _ := calc.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
+		if row, synonym, _ := core.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
 			replaced = append(replaced, p.Key)
 		}
 	}
@@ -203,10 +204,10 @@ func (c Change) unnamedInternal(t *TopicChange) error {
 }
 
 func twoTopicsInJSON() error {
-	return refusal(fmt.Sprintf("--format json has one topic, but the settings also change %s", calc.MetadataTopicName), "export them separately")
+	return refusal(fmt.Sprintf("--format json has one topic, but the settings also change %s", core.MetadataTopicName), "export them separately")
 }
 
 // refusal returns an [*Invalid] for settings that are valid, but cannot be exported.
 func refusal(problem, hint string) error {
-	return invalidTopics(&scenario.Review{Arguments: []*calc.FieldError{{Problem: problem, Hint: hint}}}, calc.Input{}, report.ProblemsJSON)
+	return invalidTopics(&scenario.Review{Arguments: []*units.FieldError{{Problem: problem, Hint: hint}}}, core.Input{}, report.ProblemsJSON)
 }

@@ -10,16 +10,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // shopCluster has topics with one, two and three replicas, in partitions of unequal size. The racks take turns.
 func shopCluster(random *rand.Rand, brokers, racks, dirs int) *movingCluster {
-	c := newMovingCluster(brokers, 1, dirs, func() calc.Bytes { return 2 * terabyte })
+	c := newMovingCluster(brokers, 1, dirs, func() units.Bytes { return 2 * terabyte })
 	for i := range c.Brokers {
 		c.Brokers[i].Rack = fmt.Sprint("zone-", i%racks)
 	}
@@ -36,12 +36,12 @@ func shopCluster(random *rand.Rand, brokers, racks, dirs int) *movingCluster {
 			assignment = append(assignment, ids)
 		}
 		if name == "__consumer_offsets" {
-			c.add(name, map[string]string{"cleanup.policy": "compact"}, calc.MiB, assignment)
+			c.add(name, map[string]string{"cleanup.policy": "compact"}, units.MiB, assignment)
 			continue
 		}
 		c.add(name, map[string]string{"retention.ms": "604800000"}, 0, assignment)
 		for _, p := range c.Topics[i].Partitions {
-			size := calc.Bytes(70+random.IntN(40)) * calc.GiB
+			size := units.Bytes(70+random.IntN(40)) * units.GiB
 			for k := range p.Logs {
 				p.Logs[k].Bytes, p.Logs[k].Dir = size, int32(random.IntN(dirs))
 			}
@@ -151,7 +151,7 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 func stopBroker(id int32) func(*movingCluster) {
 	return func(c *movingCluster) {
 		c.broker(id).State, c.broker(id).LogDirs = snapshot.Stopped, nil
-		c.add("logs", c.Topics[0].Config, calc.GiB, [][]int32{{firstBrokerID}}) // a single replica on that broker would be offline
+		c.add("logs", c.Topics[0].Config, units.GiB, [][]int32{{firstBrokerID}}) // a single replica on that broker would be offline
 		c.Topics = c.Topics[1:]
 		for _, topic := range c.Topics {
 			for n := range topic.Partitions {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -119,8 +119,8 @@ type statedLosses struct {
 
 // state words the losses. running has the files of the cluster, altered are all changed configs as topic:key, and losing are the topics
 // to name.
-func (l *exportLosses) state(running *Scenario, altered []calc.Pair, losing []string) (s statedLosses) {
-	certain := slices.DeleteFunc(slices.Clone(altered), func(p calc.Pair) bool {
+func (l *exportLosses) state(running *Scenario, altered []core.Pair, losing []string) (s statedLosses) {
+	certain := slices.DeleteFunc(slices.Clone(altered), func(p core.Pair) bool {
 		return names.WithoutTopic(p.Key) == "retention.bytes" && slices.Contains(l.limited, names.TopicOf(p.Key))
 	})
 	deletion := running.deletion(certain)

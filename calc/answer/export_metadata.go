@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -26,7 +26,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 		inv = c.Before.Inventory()
 	}
 	now := c.After.in.MetadataSettings()
-	changes := c.added(calc.MetadataTopicName+":", old, now)
+	changes := c.added(core.MetadataTopicName+":", old, now)
 	property := c.added("", oldSettings, c.After.in.Settings).Get(effect.MetadataRetention)
 	if property != "" && now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property)
@@ -34,7 +34,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	if len(changes) == 0 {
 		return nil
 	}
-	t := &TopicChange{Name: calc.MetadataTopicName, Typed: changes}
+	t := &TopicChange{Name: core.MetadataTopicName, Typed: changes}
 	if i := slices.IndexFunc(inv.Topics, func(read inventory.Topic) bool { return read.Name == t.Name }); i >= 0 {
 		t.Read = &inv.Topics[i]
 	}
@@ -86,8 +86,8 @@ func (c Change) changesMoreThanMetadata() bool {
 }
 
 // added returns the settings that are new, changed or restated. prefix is what their keys lack.
-func (c Change) added(prefix string, before, after []calc.Pair) link.Pairs {
-	return slices.DeleteFunc(slices.Clone(after), func(p calc.Pair) bool {
-		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, calc.Pair{Key: prefix + p.Key, Value: p.Value})
+func (c Change) added(prefix string, before, after []core.Pair) link.Pairs {
+	return slices.DeleteFunc(slices.Clone(after), func(p core.Pair) bool {
+		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, core.Pair{Key: prefix + p.Key, Value: p.Value})
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -59,13 +59,13 @@ func (s *Scenario) tieringWarning(t *TopicChange) string {
 	if !isOn(t.After, ofTopic) || isOn(t.Before, ofTopic) || isOn(t.After, ofBrokers) || isOn(t.today.Input(), ofBrokers) || s.in.Offer() != nil {
 		return ""
 	}
-	if slices.ContainsFunc(s.Inventory().Topics, func(t inventory.Topic) bool { return t.Live && t.Name == calc.MetadataTopicName }) {
+	if slices.ContainsFunc(s.Inventory().Topics, func(t inventory.Topic) bool { return t.Live && t.Name == core.MetadataTopicName }) {
 		return ""
 	}
 	return "Kafka rejects remote.storage.enable=true unless the brokers have remote.log.storage.system.enable=true and a remote storage plugin. Adding those needs a restart."
 }
 
-func isOn(in calc.Input, key string) bool {
+func isOn(in core.Input, key string) bool {
 	value, _ := in.KafkaValue(key)
 	return value == "true"
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -39,17 +39,17 @@ func newExportOrder(repairs bool) exportOrder {
 // add notes the change of a topic that exists, with its exported text.
 func (o *exportOrder) add(t *TopicChange, text string) {
 	part := exportPart{topic: t.Name, text: text, loses: t.effectOf(t.After, effect.SetIn).Loss == effect.Retained}
-	if t.Name != calc.MetadataTopicName { // it stays first, because it must outlast the records of every tiered topic
+	if t.Name != core.MetadataTopicName { // it stays first, because it must outlast the records of every tiered topic
 		part.configs = t.settings()
 	}
 	kept := t.keptBeyond(effect.SetIn(t.Before))
 	for _, key := range slices.Sorted(maps.Keys(kept)) {
-		part.current = append(part.current, calc.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
+		part.current = append(part.current, core.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
 	}
 	from := countIn(t.Before, "partitions")
 	to := countIn(t.After, "partitions")
 	if 0 < from && from < to {
-		part.partitions = []calc.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
+		part.partitions = []core.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
 	}
 	part.deletes = slices.ContainsFunc(t.effectOf(t.After, effect.ConfigOf).Changes, func(c effect.Change) bool {
 		return c.Loss == effect.Retained || c.Side == effect.RemoteReads || c.Side == effect.TieringStays
@@ -131,7 +131,7 @@ func (r *resolvedPlan) warnOfBrokers(e *Exported) {
 
 // minimums returns the min.insync.replicas that the topics which move between brokers have when the moves start.
 func (r *resolvedPlan) minimums() (all []advice.Minimum) {
-	var stated []calc.Pair
+	var stated []core.Pair
 	if r.today != nil {
 		stated = r.today.Settings
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -16,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // These tests cover single decisions of an export, with inputs that take many files to reach.
@@ -110,8 +110,8 @@ func TestGuardsARepairPostponesOnlyTheMinimumOfALaggingTopic(t *testing.T) {
 
 func TestGuardsAnUnknownSizeFreesNoSpace(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, freesSpace, spaceBetween(calc.GiB, calc.MiB))
-	assert.Equal(t, unknownSpace, spaceBetween(calc.GiB, 0))
+	assert.Equal(t, freesSpace, spaceBetween(units.GiB, units.MiB))
+	assert.Equal(t, unknownSpace, spaceBetween(units.GiB, 0))
 }
 
 func TestGuardsConfigsWaitOnlyForMovesThatTheExportHas(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
@@ -21,6 +20,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // movingCluster is a running cluster to which a test applies exports. Broker IDs start at firstBrokerID.
@@ -28,19 +28,19 @@ type movingCluster struct{ snapshot.Snapshot }
 
 const firstBrokerID = 101
 
-func newMovingCluster(brokers, racks, dirs int, size func() calc.Bytes) *movingCluster {
+func newMovingCluster(brokers, racks, dirs int, size func() units.Bytes) *movingCluster {
 	c := &movingCluster{snapshot.Snapshot{Format: snapshot.Format, Topics: []snapshot.Topic{}}}
 	for i := range brokers {
 		b := snapshot.Broker{ID: int32(firstBrokerID + i), State: snapshot.Running, Rack: fmt.Sprint("zone-", i*racks/brokers)}
 		for k := range dirs {
-			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: fmt.Sprint("/kafka/", k), Total: new(size() + calc.Bytes(i*dirs+k)*calc.GiB)})
+			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: fmt.Sprint("/kafka/", k), Total: new(size() + units.Bytes(i*dirs+k)*units.GiB)})
 		}
 		c.Brokers = append(c.Brokers, b)
 	}
 	return c
 }
 
-func (c *movingCluster) add(name string, config map[string]string, size calc.Bytes, assignment [][]int32) {
+func (c *movingCluster) add(name string, config map[string]string, size units.Bytes, assignment [][]int32) {
 	t := snapshot.Topic{Name: name, PartitionCount: int32(len(assignment)), Config: config}
 	for n, ids := range assignment {
 		p := snapshot.Partition{ID: int32(n), Replicas: ids, ISR: ids}
@@ -97,7 +97,7 @@ func (c *movingCluster) apply(t *testing.T, commands, moves string) (copies int)
 		require.NoError(t, json.Unmarshal([]byte("[["+strings.NewReplacer(",", "],[", ":", ",").Replace(match[2])+"]]"), &assignment))
 		c.add(match[1], map[string]string{}, 0, assignment)
 	}
-	gives, receives, addsRack := map[*snapshot.LogDir]bool{}, map[*snapshot.LogDir]calc.Bytes{}, false
+	gives, receives, addsRack := map[*snapshot.LogDir]bool{}, map[*snapshot.LogDir]units.Bytes{}, false
 	for _, m := range movesIn(t, moves) {
 		p := &c.Topics[slices.IndexFunc(c.Topics, func(t snapshot.Topic) bool { return t.Name == m.Topic })].Partitions[m.Partition]
 		require.Len(t, slices.Compact(slices.Sorted(slices.Values(m.Replicas))), len(p.Replicas))
@@ -133,7 +133,7 @@ func (c *movingCluster) apply(t *testing.T, commands, moves string) (copies int)
 
 func randomMovingCluster(random *rand.Rand) (c *movingCluster, settings string) {
 	brokers, dirs := 4+random.IntN(4), 1+random.IntN(3)
-	c = newMovingCluster(brokers, 1+random.IntN(3), dirs, func() calc.Bytes { return calc.Bytes(1+random.IntN(3)) * 200 * calc.GiB })
+	c = newMovingCluster(brokers, 1+random.IntN(3), dirs, func() units.Bytes { return units.Bytes(1+random.IntN(3)) * 200 * units.GiB })
 	c.Brokers[random.IntN(brokers)].LogDirs[random.IntN(dirs)].Cordoned = dirs > 1
 	for i, config := range []map[string]string{
 		{"retention.ms": "86400000"}, {"retention.ms": "604800000"}, {"retention.ms": "-1"}, {"cleanup.policy": "compact"},
@@ -146,7 +146,7 @@ func randomMovingCluster(random *rand.Rand) (c *movingCluster, settings string) 
 				assignment[n] = append(assignment[n], int32(firstBrokerID+b))
 			}
 		}
-		c.add(name, config, calc.Bytes(1+random.IntN(4))*calc.GiB, assignment)
+		c.add(name, config, units.Bytes(1+random.IntN(4))*units.GiB, assignment)
 		settings += fmt.Sprintf("%s:topic.produce=%dkB/s ", name, 20+random.IntN(300))
 	}
 	return c, settings + "topic3:record.keys=1000000 horizon=20d "
@@ -166,8 +166,8 @@ func TestExportsLeadToTheBalancedFigure(t *testing.T) {
 			scenario := func(more string) *answer.Scenario {
 				return load(settings+more, append([]string{c.file()}, table...)...)
 			}
-			simulate := func(more string) (peaks []calc.Bytes, full calc.Millis) {
-				full = calc.Never
+			simulate := func(more string) (peaks []units.Bytes, full units.Millis) {
+				full = units.Never
 				for _, dir := range ask(t, scenario(more), answer.Cluster{AnswerOnly: true}).Detail.(*fleet.Result).Dirs {
 					peaks = append(peaks, slices.Max(dir.High))
 					full = min(full, dir.Crosses[len(dir.Crosses)-1])
@@ -272,7 +272,7 @@ func TestGuardsAPlanIsCreatedOnTheScannedBrokers(t *testing.T) {
 	}, answer.Input{})
 	a := ask(t, s, s.Question())
 	on := func(brokers int) answer.Placement {
-		c := newMovingCluster(brokers, 1, 1, func() calc.Bytes { return 1e12 })
+		c := newMovingCluster(brokers, 1, 1, func() units.Bytes { return 1e12 })
 		c.add("other", map[string]string{"retention.ms": "-1"}, 0, [][]int32{{firstBrokerID}})
 		p, err := answer.ExportPlacement(t.Context(), s, a, inventory.Source{Name: "cluster.json", Data: []byte(c.file())})
 		require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -139,7 +139,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		p.addUndescribed()
 	}
 	for _, t := range topics {
-		if !cluster.IsCreatedByKafka(t.Name) || (t.Runs || r.describesToday) && t.Name != calc.MetadataTopicName {
+		if !cluster.IsCreatedByKafka(t.Name) || (t.Runs || r.describesToday) && t.Name != core.MetadataTopicName {
 			p.add(t)
 		}
 	}
@@ -211,7 +211,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 }
 
 // solvedConfigs returns the topic configs that a [Size] question has solved, as topic:key.
-func solvedConfigs(a *Answer) (settings []calc.Pair) {
+func solvedConfigs(a *Answer) (settings []core.Pair) {
 	r := a.solution
 	if r == nil || !r.Fits {
 		return nil
@@ -224,7 +224,7 @@ func solvedConfigs(a *Answer) (settings []calc.Pair) {
 			if solver.IsOptional(r, key) {
 				continue
 			}
-			settings = append(settings, calc.Pair{Key: t.Name + ":" + key, Value: strconv.FormatInt(t.Config[key], 10)})
+			settings = append(settings, core.Pair{Key: t.Name + ":" + key, Value: strconv.FormatInt(t.Config[key], 10)})
 		}
 	}
 	return settings
@@ -245,7 +245,7 @@ type planExport struct {
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
-	altered                                                                                 []calc.Pair // as topic:key
+	altered                                                                                 []core.Pair // as topic:key
 }
 
 // askForPartitions asks for the count of each new topic that a plan leaves open and has sized as one replicated partition. One
@@ -263,7 +263,7 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 		exists = exists || p.compared.before[t.Name].Name != ""
 		if counts.Get("partitions") == "1" && replicas != "1" && !exists && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
 			names = append(names, t.Name)
-			asked.Needs = append(asked.Needs, calc.Pair{Key: t.Name + ":partitions", Value: replicas})
+			asked.Needs = append(asked.Needs, core.Pair{Key: t.Name + ":partitions", Value: replicas})
 		}
 	}
 	if names != nil {
@@ -345,12 +345,12 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	} else if isAssumed {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)
 	}
-	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s calc.Pair) bool {
-		row, _, _ := calc.SettingOf(s.Key)
+	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s core.Pair) bool {
+		row, _, _ := core.SettingOf(s.Key)
 		isOfToday := p.describesToday && row.Broker && !p.compared.named[s.Key]
 		return isOfToday || t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
 	})
-	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s calc.Pair) bool { return p.inherits(t.Name, s) })
+	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s core.Pair) bool { return p.inherits(t.Name, s) })
 	change := &TopicChange{Name: t.Name, Typed: all, After: link.Input(all), today: t.Today}
 	if p.format != KafkaTopics {
 		change.Before = link.Input(t.Today.Overrides.Only(countKeys...))
@@ -368,21 +368,21 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 
 // inherits reports whether a new topic has a config only from the brokers in the files. Some broker defaults, such as
 // min.insync.replicas, have the name of the topic config.
-func (p *planExport) inherits(topic string, s calc.Pair) bool {
+func (p *planExport) inherits(topic string, s core.Pair) bool {
 	_, isDeclared := cmp.Or(p.read[topic], &inventory.Topic{}).Setting(s.Key)
 	isTyped := names.HasKey(p.source.in.Settings, s.Key, names.WithTopic(topic, s.Key))
-	isDefault := func(b inventory.Setting) bool { return calc.Pair{Key: b.Key, Value: b.Value} == s }
+	isDefault := func(b inventory.Setting) bool { return core.Pair{Key: b.Key, Value: b.Value} == s }
 	return !isDeclared && !isTyped && slices.ContainsFunc(p.source.Inventory().Broker, isDefault)
 }
 
 // addExisting adds the difference between a running topic and its settings in the plan.
 func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	if t.Runs { // a count that only the sizes suggest is no change
-		own = slices.DeleteFunc(own, func(s calc.Pair) bool { return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == "" })
+		own = slices.DeleteFunc(own, func(s core.Pair) bool { return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == "" })
 	}
 	var ofBrokers []string
 	for _, s := range t.Shared {
-		row, synonym, _ := calc.SettingOf(s.Key)
+		row, synonym, _ := core.SettingOf(s.Key)
 		isTyped := slices.Contains(p.source.in.Settings, s) && s.Key != effect.MetadataRetention
 		if t.Runs && isTyped && !row.Own && (row.Broker || synonym != nil) {
 			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
@@ -412,7 +412,7 @@ func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
 }
 
 // noteLoss notes a topic that exists if its change deletes records. read is as in [TopicChange.effectOf].
-func (p *planExport) noteLoss(t *TopicChange, read func(calc.Input) effect.Config) {
+func (p *planExport) noteLoss(t *TopicChange, read func(core.Input) effect.Config) {
 	e := t.effectOf(t.After, read)
 	if p.losses.hasThreshold(t) {
 		e = e.Without("retention.bytes")
@@ -482,13 +482,13 @@ func (p *planExport) textOf(t *TopicChange) (o export.Output) {
 }
 
 func (p *planExport) create(t *TopicChange) {
-	var configs []calc.Pair
+	var configs []core.Pair
 	elsewhere := map[export.Scope][]string{}
-	for _, s := range t.Diff(calc.Input{}).Settings {
+	for _, s := range t.Diff(core.Input{}).Settings {
 		if s.Scope != export.TopicScope {
 			elsewhere[s.Scope] = append(elsewhere[s.Scope], s.Key+"="+s.After)
 		} else if !s.Remove {
-			configs = append(configs, calc.Pair{Key: s.Key, Value: s.After})
+			configs = append(configs, core.Pair{Key: s.Key, Value: s.After})
 		}
 	}
 	count := func(key string) string {

@@ -8,20 +8,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // After a repair, all partitions are in two racks. The third has a broker again, with a disk of some size.
 func TestGuardsBalancingRestoresTheRacksAndCountsTheRest(t *testing.T) {
 	t.Parallel()
-	for size, remaining := range map[calc.Bytes]int{2 * terabyte: 0, terabyte: 4} {
-		c := newMovingCluster(4, 1, 1, func() calc.Bytes { return 2 * terabyte })
+	for size, remaining := range map[units.Bytes]int{2 * terabyte: 0, terabyte: 4} {
+		c := newMovingCluster(4, 1, 1, func() units.Bytes { return 2 * terabyte })
 		for i, rack := range []string{"a", "b", "b", "c"} {
 			c.Brokers[i].Rack = rack
 		}
-		c.Brokers[3].LogDirs[0].Total = new(size + calc.GiB)
+		c.Brokers[3].LogDirs[0].Total = new(size + units.GiB)
 		c.add("orders", map[string]string{"retention.ms": "-1"}, terabyte/10, slices.Repeat([][]int32{{101, 102, 103}}, 12))
 		moves, err := answer.ExportMoves(t.Context(), load("placement=balanced", c.file()), nil)
 		require.NoError(t, err)
@@ -38,8 +38,8 @@ func TestGuardsBalancingRestoresTheRacksAndCountsTheRest(t *testing.T) {
 func TestGuardsAPlanDoesNotCountOnACordonedBroker(t *testing.T) {
 	t.Parallel()
 	const table = "name,partitions,replication.factor,topic.produce,retention.ms\nplanned,12,2,1MB/s,1d\n"
-	c := newMovingCluster(4, 1, 1, func() calc.Bytes { return terabyte })
-	c.add("orders", map[string]string{"retention.ms": "-1"}, calc.GiB, [][]int32{{101, 102}})
+	c := newMovingCluster(4, 1, 1, func() units.Bytes { return terabyte })
+	c.add("orders", map[string]string{"retention.ms": "-1"}, units.GiB, [][]int32{{101, 102}})
 	c.Brokers[3].LogDirs[0].Cordoned = true
 	for _, settings := range []string{"placement=kafka", "placement=balanced"} {
 		dirs := ask(t, load(settings, c.file(), table), answer.Cluster{AnswerOnly: true}).Detail.(*fleet.Result).Dirs

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // resolvedPlan is a valid scenario with everything that its answer has decided. Every export of several topics starts from it.
@@ -152,9 +153,9 @@ func (r *resolvedPlan) solved() *Scenario {
 	settings := solvedConfigs(r.answer)
 	if solution := r.answer.solution; solution != nil && solution.Fits {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
-			settings = append(settings, calc.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
+			settings = append(settings, core.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
-			disks := s.in.DiskSettings(*solution.DiskBytes, calc.Bytes.ShortText)
+			disks := s.in.DiskSettings(*solution.DiskBytes, units.Bytes.ShortText)
 			if !s.in.KeepsReplicas() || s.With(nil, disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
 				settings = append(settings, disks...)
 			}
@@ -163,7 +164,7 @@ func (r *resolvedPlan) solved() *Scenario {
 	if d := s.in.Document; d != nil { // an omitted count would otherwise follow the real brokers
 		for _, row := range d.Topics {
 			if count := r.answered[row.Label()].Get("partitions"); count != "" && len(row.Today) == 0 {
-				settings = append(settings, calc.Pair{Key: row.Label() + ":partitions", Value: count})
+				settings = append(settings, core.Pair{Key: row.Label() + ":partitions", Value: count})
 			}
 		}
 	}
@@ -202,7 +203,7 @@ func (a *Answer) fullDisk() []string {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}
 	first := a.disks.FullAt()
-	if first == calc.Never || a.disks.FillsAsObserved() {
+	if first == units.Never || a.disks.FillsAsObserved() {
 		if warnings := a.fullOtherwise(); warnings != nil || !a.disks.RisesAboveLimit() {
 			return warnings
 		}

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ExportWhatIfs returns the commands that carry out the what-ifs of a [Scan]. Moves need waiting and checking, so they are steps, and no part
@@ -47,8 +47,8 @@ func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 }
 
 // firstFull returns the earliest time at which a log directory may be full, or Never.
-func firstFull(r *scan.Result) calc.Millis {
-	first := calc.Never
+func firstFull(r *scan.Result) units.Millis {
+	first := units.Never
 	for i := range r.LogDirs {
 		if at := r.LogDirs[i].FullIn.Earliest; at != nil {
 			first = min(first, *at)

@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // operatedCluster runs the commands of an export, and follows its disks by arithmetic alone. Each log has the writes of a week.
@@ -48,7 +48,7 @@ func (c operatedCluster) fullAfter(share float64) float64 {
 			}
 			kept := week + hour
 			if retention >= 0 {
-				kept = min(kept, retention/float64(calc.Hour))
+				kept = min(kept, retention/float64(units.Hour))
 			}
 			for _, p := range topic.Partitions {
 				size := float64(p.Logs[0].Bytes) * kept / week
@@ -68,9 +68,9 @@ func (c operatedCluster) fullAfter(share float64) float64 {
 
 // halfEmptyCluster has three brokers at about 80 %, and three empty ones.
 func halfEmptyCluster(random *rand.Rand) operatedCluster {
-	c := newMovingCluster(6, 1, 1, func() calc.Bytes { return 1000 * calc.GiB })
+	c := newMovingCluster(6, 1, 1, func() units.Bytes { return 1000 * units.GiB })
 	for _, name := range []string{"logs", "clicks", "orders"} {
-		c.add(name, map[string]string{"retention.ms": "604800000"}, calc.Bytes(62+random.IntN(10))*calc.GiB,
+		c.add(name, map[string]string{"retention.ms": "604800000"}, units.Bytes(62+random.IntN(10))*units.GiB,
 			slices.Repeat([][]int32{{101, 102}, {102, 103}, {103, 101}}, 2))
 	}
 	return operatedCluster{c, map[string]float64{}}
@@ -165,7 +165,7 @@ func TestGuardsEveryStopIncludesTheDiskGrowth(t *testing.T) {
 		}
 		var used float64
 		for _, topic := range c.Topics {
-			used += 4 * float64(topic.Partitions[0].Logs[0].Bytes/calc.GiB)
+			used += 4 * float64(topic.Partitions[0].Logs[0].Bytes/units.GiB)
 		}
 		today := load(fmt.Sprintf("%s disk.growth=%.0fMiB/day", steadyShop, 1024*daily), c.file())
 		e := exportBoth(t, changeTo(today, "placement=balanced logs:retention=180h clicks:retention=180h orders:retention=180h"))

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds a change that counts on a lower throughput. No command lowers it, so an operator may run the script too early.
@@ -44,9 +44,9 @@ func (s *Scenario) tooEarly(ctx context.Context, today *Scenario) string {
 		return ""
 	}
 	switch worst, fullAt := early.disks.Worst, early.disks.FullAt(); {
-	case fullAt != calc.Never && rollout.IsSooner(fullAt, whole.disks.FullAt()):
+	case fullAt != units.Never && rollout.IsSooner(fullAt, whole.disks.FullAt()):
 		return early.filling().AtTodaysThroughput()
-	case fullAt == calc.Never && worst.Peak-worst.Size/100 > whole.disks.Worst.Peak:
+	case fullAt == units.Never && worst.Peak-worst.Size/100 > whole.disks.Worst.Peak:
 		return rollout.AboveLimitAtTodaysThroughput(Percent(worst.Peak, worst.Size))
 	}
 	return ""

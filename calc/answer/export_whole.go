@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -97,7 +97,7 @@ type comparedTopics struct {
 	before  map[string]scenario.StatedTopic
 	named   map[string]bool // the keys of the change, as topic:key
 	unnamed []string        // the topics that a setting without their name can delete records of
-	cutBy   calc.Pair       // such a setting
+	cutBy   core.Pair       // such a setting
 }
 
 // readBaseline notes the topics of today. The error is an [*Invalid].
@@ -122,11 +122,11 @@ func (p *planExport) readBaseline(ctx context.Context) error {
 // addCompared adds the difference between the two sides of a topic. own are its settings after the change.
 func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
-	changed := slices.DeleteFunc(own, func(s calc.Pair) bool { return scenario.HasValue(had, s) })
+	changed := slices.DeleteFunc(own, func(s core.Pair) bool { return scenario.HasValue(had, s) })
 	var shared link.Pairs
 	var ofBrokers []string
 	for _, s := range t.Shared {
-		if row, _, _ := calc.SettingOf(s.Key); !row.Own && p.compared.named[s.Key] && s.Key != effect.MetadataRetention && !slices.Contains(shared, s) {
+		if row, _, _ := core.SettingOf(s.Key); !row.Own && p.compared.named[s.Key] && s.Key != effect.MetadataRetention && !slices.Contains(shared, s) {
 			shared = append(shared, s)
 			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
 		}
@@ -144,12 +144,12 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	if t.Today.Complete && t.Today.Overrides.Get("remote.storage.enable") == "" {
 		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 	}
-	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s calc.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
+	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s core.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
 	change.startFrom(p.current(t.Name))
 	if e := change.effectOf(link.Input(slices.Concat(before, unnamed)), effect.SetIn); e.Loss == effect.Retained {
 		worst := e.Changes[0]
 		p.compared.unnamed = append(p.compared.unnamed, t.Name)
-		p.compared.cutBy = calc.Pair{Key: worst.Key, Value: cmp.Or(unnamed.Get(worst.Key), worst.After)}
+		p.compared.cutBy = core.Pair{Key: worst.Key, Value: cmp.Or(unnamed.Get(worst.Key), worst.After)}
 	}
 	p.noteLoss(change, effect.SetIn)
 	if t.Name == cluster.DefaultTopic && !t.Runs && change.Read == nil {

@@ -9,19 +9,20 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // drawFiles draws up to three topics, as manifests or as a listing, and their throughputs as settings. config draws the configs of one.
-func drawFiles(t *rapid.T, config func() []calc.Pair) (file, settings, selected string) {
+func drawFiles(t *rapid.T, config func() []core.Pair) (file, settings, selected string) {
 	names, listed := []string{"orders", "clicks", "audit"}[:rapid.IntRange(1, 3).Draw(t, "topics")], rapid.Bool().Draw(t, "listed")
 	for _, name := range names {
 		var configs []string
@@ -68,7 +69,7 @@ func TestFilesLinksAndCardsAgreeAtEveryService(t *testing.T) {
 		t.Run(service.ID, func(t *testing.T) {
 			t.Parallel()
 			testseed.CheckFew(t, 4, func(t *rapid.T) {
-				file, settings, selected := drawFiles(t, func() []calc.Pair {
+				file, settings, selected := drawFiles(t, func() []core.Pair {
 					return pairs(rapid.SampledFrom([]string{
 						"retention.ms=21600000", "retention.ms=2592000000 retention.bytes=53687091200 segment.bytes=536870912", "retention.ms=3600000 compression.type=zstd",
 					}).Draw(t, "config"))
@@ -91,8 +92,8 @@ func TestFilesLinksAndCardsAgreeOnTheMetadata(t *testing.T) {
 	t.Parallel()
 	testseed.CheckFew(t, 10, func(t *rapid.T) {
 		tiered := true // at least the first topic
-		file, settings, selected := drawFiles(t, func() []calc.Pair {
-			config := fmt.Sprintf("retention.ms=%d", rapid.SampledFrom([]calc.Millis{calc.Day, 3 * calc.Day, 20 * calc.Day}).Draw(t, "retention"))
+		file, settings, selected := drawFiles(t, func() []core.Pair {
+			config := fmt.Sprintf("retention.ms=%d", rapid.SampledFrom([]units.Millis{units.Day, 3 * units.Day, 20 * units.Day}).Draw(t, "retention"))
 			if tiered {
 				config += " remote.storage.enable=true local.retention.ms=3600000"
 			}
@@ -101,7 +102,7 @@ func TestFilesLinksAndCardsAgreeOnTheMetadata(t *testing.T) {
 		})
 		settings += " rlmm.config.remote.log.metadata.topic.retention.ms=" + rapid.SampledFrom([]string{"2d", "12d", "-1"}).Draw(t, "metadata")
 		requireOneVerdict(t, card.Metadata, answer.Metadata{}, file, settings, "", selected, func(a *answer.Answer) any {
-			f := a.Detail.(*calc.MetadataFinding)
+			f := a.Detail.(*core.MetadataFinding)
 			return []any{a.Status, f.Verdict, f.Least.Time, len(f.Topics)}
 		})
 	})

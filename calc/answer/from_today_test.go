@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -42,12 +42,12 @@ type object = map[string]any
 // The reference has no stored data. It writes the baseline's records one by one, and then applies the change as a step.
 func TestAComparisonEqualsAStepAfterTheSteadyState(t *testing.T) {
 	t.Parallel()
-	const brokers, segment = 6, 64 * calc.MiB
+	const brokers, segment = 6, 64 * units.MiB
 	random := rand.New(rand.NewPCG(123, 1))
 	for draw := range testsize.Pick(4, 64) {
 		rate, hours := 200+random.IntN(800), 12+random.IntN(60) // in kB/s
 		partitions, replicas := brokers, 1+random.IntN(3)
-		changedAt := calc.Millis(hours+30+random.IntN(20)) * calc.Hour
+		changedAt := units.Millis(hours+30+random.IntN(20)) * units.Hour
 		var changes []string
 		var steps []object
 		step := func(change string, all ...object) {
@@ -88,14 +88,14 @@ func TestAComparisonEqualsAStepAfterTheSteadyState(t *testing.T) {
 			held += replicas
 		}
 		baseline += fmt.Sprintf(" retention=%dh segment.bytes=%d partitions=%d replicas=%d brokers=%d disk=10TB", hours, segment, partitions, replicas, brokers)
-		horizon := changedAt + calc.Millis(max(longest, hours)+36)*calc.Hour
+		horizon := changedAt + units.Millis(max(longest, hours)+36)*units.Hour
 		description, err := json.Marshal(object{
 			"format": "partsize-cluster/1", "horizon": horizon.Text(), "settings": settings, "topics": topics, "steps": steps,
 			"brokers": []object{{"count": brokers, "log.dirs": []string{"/data"}, "size": "10TB"}},
 		})
 		require.NoError(t, err)
 		reference := ask(t, answer.Load(answer.Input{Files: []inventory.Source{{Name: "c.json", Data: description}}}), answer.Cluster{}).Detail.(*fleet.Result)
-		fullest := func(from, to calc.Millis) (peak calc.Bytes) {
+		fullest := func(from, to units.Millis) (peak units.Bytes) {
 			for _, dir := range reference.Dirs {
 				peak = max(peak, slices.Max(dir.High[from/reference.Span:to/reference.Span+1]))
 			}
@@ -105,11 +105,11 @@ func TestAComparisonEqualsAStepAfterTheSteadyState(t *testing.T) {
 		question := baseline + " --with " + strings.Join(changes, " ")
 		got := change(t, baseline, strings.Join(changes, " ")).Transition
 		require.NotNil(t, got, question)
-		within := float64(2 * segment * calc.Bytes(held))
-		assert.InDelta(t, int64(fullest(changedAt-calc.Hour, changedAt-reference.Span)), int64(got.Today), within, "today: %s", question)
-		assert.InDelta(t, int64(fullest(changedAt+reference.Span+10*calc.Minute, horizon)), int64(got.Highest), within, "highest: %s", question)
+		within := float64(2 * segment * units.Bytes(held))
+		assert.InDelta(t, int64(fullest(changedAt-units.Hour, changedAt-reference.Span)), int64(got.Today), within, "today: %s", question)
+		assert.InDelta(t, int64(fullest(changedAt+reference.Span+10*units.Minute, horizon)), int64(got.Highest), within, "highest: %s", question)
 		require.NotNil(t, got.Settled, question)
-		assert.InDelta(t, int64(fullest(horizon-12*calc.Hour, horizon)), int64(*got.Settled), within, "settled: %s", question)
+		assert.InDelta(t, int64(fullest(horizon-12*units.Hour, horizon)), int64(*got.Settled), within, "settled: %s", question)
 	}
 }
 
@@ -158,8 +158,8 @@ func TestRecordsWithoutTrafficStayUntilALimitDeletesThem(t *testing.T) {
 	t.Parallel()
 	for _, baseline := range asTopicAndCluster("throughput=1MB/s", "partitions=6 replicas=3 brokers=6 disk=4TB ") {
 		expires := change(t, baseline+"retention=60d", "throughput=0x").Transition
-		assert.Less(t, *expires.Settled, calc.GiB, baseline)
-		assert.InEpsilon(t, int64(60*calc.Day), int64(*expires.SettlesAt), 0.02, baseline)
+		assert.Less(t, *expires.Settled, units.GiB, baseline)
+		assert.InEpsilon(t, int64(60*units.Day), int64(*expires.SettlesAt), 0.02, baseline)
 	}
 	stays := change(t, running+"retention=-1 retention.bytes=100GB", "throughput=0x").Transition
 	assert.InEpsilon(t, 1.2e12, float64(*stays.Settled), 0.02)
@@ -172,7 +172,7 @@ func TestTodaysBacklogSharesTheUploadQuota(t *testing.T) {
 	const tiering = "remote.storage.enable=true local.retention.ms=6h remote.log.manager.copy.max.bytes.per.second="
 	for _, baseline := range asTopicAndCluster("throughput=10MB/s", "retention=3d segment.bytes=16MB partitions=24 replicas=3 brokers=6 disk=2TB") {
 		for quota, days := range map[string]float64{"2MB": 13.75, "4MB": 1.96} {
-			assert.InEpsilon(t, days*float64(calc.Day), float64(*change(t, baseline, tiering+quota).Transition.SettlesAt), 0.05, "%s: %s", baseline, quota)
+			assert.InEpsilon(t, days*float64(units.Day), float64(*change(t, baseline, tiering+quota).Transition.SettlesAt), 0.05, "%s: %s", baseline, quota)
 		}
 	}
 }
@@ -187,7 +187,7 @@ func TestTieringFreesNothingAtOnceInAnyForm(t *testing.T) {
 		baseline, files := form.enter(c)
 		way := change(t, baseline, "remote.storage.enable=true local.retention.ms=12h remote.upload.rate=200kB/s", files...).Transition
 		assert.InEpsilon(t, int64(way.Today), int64(way.Highest), 0.03, form.name)
-		assert.InEpsilon(t, int64(60*calc.Hour), int64(*way.SettlesAt), 0.1, "%s: uploads are twice as fast as writes", form.name)
+		assert.InEpsilon(t, int64(60*units.Hour), int64(*way.SettlesAt), 0.1, "%s: uploads are twice as fast as writes", form.name)
 	}
 }
 

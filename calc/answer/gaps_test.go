@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // diskQuestions returns the briefs of the planning questions about given disks. It leaves out those that refuse the input.
@@ -183,7 +183,7 @@ func TestIncompleteFilesNeverGiveAnAllClear(t *testing.T) {
 		}
 		settings = strings.Replace(settings, "disk=1TB", "brokers=3", 1)
 		if a, err := answer.Ask(t.Context(), load(rest), answer.Size{For: sizing.Disk}); err == nil && a.Brief().Status == "ok" {
-			assert.Greater(t, a.Fullest.Size, calc.Bytes(1e12), "size: %s", a.Brief().Headline)
+			assert.Greater(t, a.Fullest.Size, units.Bytes(1e12), "size: %s", a.Brief().Headline)
 		}
 	})
 }

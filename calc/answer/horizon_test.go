@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // exampleCluster selects a topic of a snapshot in which audit grows. That fills a log directory of 6 TiB on day 48.
@@ -88,7 +88,7 @@ func TestEveryQuestionSeesALongerRetentionFillTheDisk(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	today := steadyCluster(t, "", "")
-	assert.Equal(t, 30*calc.Day, ask(t, today, answer.Scan{}).Detail.(*answer.ScanResult).Horizon)
+	assert.Equal(t, 30*units.Day, ask(t, today, answer.Scan{}).Detail.(*answer.ScanResult).Horizon)
 	table := func(retention string) []inventory.Source {
 		return []inventory.Source{{Name: "topics.csv", Data: []byte("topic,retention.ms\nledger," + retention + "\n")}}
 	}
@@ -109,7 +109,7 @@ func TestUnlimitedRetentionIsFollowedUntilADiskIsFull(t *testing.T) {
 	assert.Equal(t, answer.Fails, ask(t, s, answer.Cluster{}).Status, "after about four years")
 	size := ask(t, steadyCluster(t, "", "ledger:retention.ms=-1"), answer.Size{For: "disk"})
 	assert.Equal(t, "unknown", size.Brief().Status)
-	assert.Equal(t, 365*calc.Day, size.Detail.(*sizing.Result).Horizon)
+	assert.Equal(t, 365*units.Day, size.Detail.(*sizing.Result).Horizon)
 }
 
 func TestAGrowingSnapshotLeavesRoomForALostBroker(t *testing.T) {

@@ -3,8 +3,9 @@ package answer
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The values of [Brief.Status] and [Bar.Status]. Only StatusOK is an all-clear.
@@ -22,9 +23,9 @@ func InputOf(settings ...string) Input {
 	for _, setting := range settings {
 		key, value, found := strings.Cut(setting, "=")
 		if found {
-			in.Settings = append(in.Settings, calc.Pair{Key: strings.TrimSpace(key), Value: strings.TrimSpace(value)})
+			in.Settings = append(in.Settings, core.Pair{Key: strings.TrimSpace(key), Value: strings.TrimSpace(value)})
 		} else {
-			in.Problems = append(in.Problems, &calc.FieldError{
+			in.Problems = append(in.Problems, &units.FieldError{
 				Value: setting, Problem: "is not a setting", Hint: "write settings as key=value, such as retention.ms=7d",
 			})
 		}

@@ -8,12 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -73,14 +74,14 @@ func TestLogDirsOfAFileShareTheDiskOfAListing(t *testing.T) {
 	t.Parallel()
 	const du, settings = "50G\t/d1/kafka/web-0\n40G\t/d1/kafka/app-0\n", "disk=200GiB oldest.record=5d log.retention.hours=168"
 	want := ask(t, loadAny(settings+" log.dirs=/d1/kafka,/d2/kafka", du), answer.Cluster{})
-	assert.Equal(t, 100*calc.GiB, want.Fullest.Size)
+	assert.Equal(t, 100*units.GiB, want.Fullest.Size)
 	assert.Equal(t, want.Fullest, ask(t, loadAny(settings, du, "log.dirs=/d1/kafka,/d2/kafka\n"), answer.Cluster{}).Fullest)
 }
 
 func TestInternalTopicsHaveTheirOwnConfigs(t *testing.T) {
 	t.Parallel()
 	for name, compacted := range map[string]bool{"__consumer_offsets": true, "__transaction_state": true, "__share_group_state": false, "__remote_log_metadata": false} {
-		log := ask(t, loadAny("log.retention.hours=1", "6G\t/data/"+name+"-0\n"), answer.Partition{}).Detail.(*calc.Answer).Scenario.Log()
+		log := ask(t, loadAny("log.retention.hours=1", "6G\t/data/"+name+"-0\n"), answer.Partition{}).Detail.(*core.Answer).Scenario.Log()
 		assert.Equal(t, compacted, log.Compact && !log.Delete, name)
 		assert.True(t, compacted || log.RetentionMs < 0, name)
 	}
@@ -132,7 +133,7 @@ func TestTriedRetentionKeepsTheThroughputOfASize(t *testing.T) {
 	fragment := strings.ReplaceAll(topic, " ", "&") + "measured.retention.ms=7d&retention.ms="
 	assert.InEpsilon(t, 2*peakOf(t, loadLink(t, fragment+"7d"), answer.Size{}), peakOf(t, loadLink(t, fragment+"14d"), answer.Size{}), 0.02)
 	solved := ask(t, loadLink(t, fragment+"1d&disk=2TB&for=retention"), answer.Size{}).Detail.(*sizing.Result)
-	assert.InEpsilon(t, int64(14*calc.Day), int64(*solved.RetentionMs), 0.02)
+	assert.InEpsilon(t, int64(14*units.Day), int64(*solved.RetentionMs), 0.02)
 
 	const tiered = topic + "remote.storage.enable=true retention.ms=30d measured.retention.ms=1d local.retention.ms="
 	assert.InEpsilon(t, 2*peakOf(t, load(tiered+"1d"), answer.Size{}), peakOf(t, load(tiered+"2d"), answer.Size{}), 0.03)

@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Invalid is the error for bad input. It has all problems that could be found at once.
@@ -61,17 +62,17 @@ func (e *Invalid) JSON() ([]byte, error) { return e.json() }
 const listsSettings = `run "partsize settings" for the list` //text:yes
 
 // invalidTopics returns the error for a review that has failed, or nil.
-func invalidTopics(r *scenario.Review, in calc.Input, asJSON func([]*calc.FieldError, report.Options) ([]byte, error)) error {
+func invalidTopics(r *scenario.Review, in core.Input, asJSON func([]*units.FieldError, report.Options) ([]byte, error)) error {
 	if !r.Failed() {
 		return nil
 	}
 	e := &Invalid{Warnings: r.Warnings, NeedsTopic: r.NoSelection}
-	places := map[*calc.FieldError]report.Place{}
+	places := map[*units.FieldError]report.Place{}
 	for _, p := range r.Arguments {
 		e.Problems = append(e.Problems, Problem{Text: scenario.ArgumentText(p), Hint: p.Hint, Key: p.Key})
 	}
 	for _, p := range r.Problems {
-		if p.WayOut() == "" && p.Problem == calc.ProblemUnknownSetting {
+		if p.WayOut() == "" && p.Problem == core.ProblemUnknownSetting {
 			p.Hint = listsSettings
 		}
 		if at, located := r.Places[p]; located {
@@ -101,7 +102,7 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 		}
 		if i < len(j.in.Problems) { // the caller's own come first
 			one.Hint = j.in.Problems[i].Hint
-		} else if p.File == "" && strings.HasSuffix(p.Text, calc.ProblemUnknownSetting) {
+		} else if p.File == "" && strings.HasSuffix(p.Text, core.ProblemUnknownSetting) {
 			one.Hint = listsSettings
 		}
 		e.Problems = append(e.Problems, one)

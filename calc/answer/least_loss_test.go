@@ -11,11 +11,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Three brokers with three replicas each hold one whole copy, so 800 GB are allowed. Topic quiet needs about 170 GB of that.
@@ -31,28 +32,28 @@ var (
 )
 
 // limitIn returns the first size limit of a text.
-func limitIn(t *testing.T, text string) calc.Bytes {
+func limitIn(t *testing.T, text string) units.Bytes {
 	t.Helper()
 	found := namedLimit.FindStringSubmatch(text)
 	require.NotNil(t, found, text)
-	size, err := calc.ParseBytes(found[1])
+	size, err := units.ParseBytes(found[1])
 	require.NoError(t, err)
 	return size
 }
 
-func guaranteedLimit(a *answer.Answer) calc.Bytes { return *a.Detail.(*sizing.Result).RetentionBytes }
+func guaranteedLimit(a *answer.Answer) units.Bytes { return *a.Detail.(*sizing.Result).RetentionBytes }
 
-func comparesOK(t *testing.T, today *answer.Scenario, settings ...calc.Pair) bool {
+func comparesOK(t *testing.T, today *answer.Scenario, settings ...core.Pair) bool {
 	t.Helper()
 	a, err := answer.CompareClusters(t.Context(), today, today.With(nil, settings...))
 	require.NoError(t, err)
 	return a.Brief().Status == answer.StatusOK
 }
 
-func assertLargestLimit(t *testing.T, today *answer.Scenario, key string, size calc.Bytes, input string) {
+func assertLargestLimit(t *testing.T, today *answer.Scenario, key string, size units.Bytes, input string) {
 	t.Helper()
-	assert.True(t, comparesOK(t, today, calc.Pair{Key: key, Value: size.Text()}), input)
-	assert.False(t, comparesOK(t, today, calc.Pair{Key: key, Value: (size + size/25).Text()}), input)
+	assert.True(t, comparesOK(t, today, core.Pair{Key: key, Value: size.Text()}), input)
+	assert.False(t, comparesOK(t, today, core.Pair{Key: key, Value: (size + size/25).Text()}), input)
 }
 
 func TestGuardsASolvedLimitDeletesNoMoreThanTheDisksRequire(t *testing.T) {
@@ -81,8 +82,8 @@ func TestGuardsASolvedLimitDeletesNoMoreThanTheDisksRequire(t *testing.T) {
 				assert.InDelta(t, 0.7, float64(int64(guaranteed)*c.partitions)/float64(disk), 0.1, plan+c.topics)
 				assert.Equal(t, guaranteed, limitIn(t, b.Reading))
 				var fields struct {
-					Guaranteed calc.Bytes `json:"retention_bytes"`
-					AtTraffic  calc.Bytes `json:"retention_bytes_at_known_traffic"`
+					Guaranteed units.Bytes `json:"retention_bytes"`
+					AtTraffic  units.Bytes `json:"retention_bytes_at_known_traffic"`
 				}
 				jsonOf(t, a, &fields)
 				assert.Equal(t, guaranteed, fields.Guaranteed)
@@ -167,7 +168,7 @@ func TestTheExportOfAPlanHasTheLimitThatLeads(t *testing.T) {
 	plan.Question = "retention.bytes"
 	s := answer.LoadDocument(plan, answer.Input{})
 	a := ask(t, s, s.Question())
-	assert.Equal(t, calc.Bytes(103e9), limitIn(t, a.Brief().Headline))
+	assert.Equal(t, units.Bytes(103e9), limitIn(t, a.Brief().Headline))
 	for _, answered := range []*answer.Answer{a, nil} {
 		e, err := answer.ExportTopics(t.Context(), s, answered, answer.KafkaTopics)
 		require.NoError(t, err)

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // cappedTopics has a busy topic with a low limit of its own. Each of three brokers holds 1.35 TB.
@@ -38,7 +38,7 @@ func TestGuardsNoTopicLosesRecordsSoThatAnotherGetsAHigherLimit(t *testing.T) {
 				a := ask(t, today, q)
 				b := a.Brief()
 				var fields struct {
-					AtTraffic *calc.Bytes `json:"retention_bytes_at_known_traffic"`
+					AtTraffic *units.Bytes `json:"retention_bytes_at_known_traffic"`
 				}
 				jsonOf(t, a, &fields)
 				assert.Equal(t, guaranteedLimit(a), limitIn(t, b.Reading), disk)
@@ -65,7 +65,7 @@ func TestASolvedLimitKeepsTheTimeOfItsOwnTopic(t *testing.T) {
 
 	// Whoever asks for that topic wants to know how far its limit can rise.
 	today = loadAny("brokers=3 disk=2TB", cappedTopics)
-	assert.Greater(t, limitIn(t, ask(t, today, answer.Size{For: "retention.bytes", Topic: "capped"}).Brief().Headline), calc.Bytes(5e9))
+	assert.Greater(t, limitIn(t, ask(t, today, answer.Size{For: "retention.bytes", Topic: "capped"}).Brief().Headline), units.Bytes(5e9))
 }
 
 func TestGuardsALimitForTieredAndOtherTopicsNamesBothKeys(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
@@ -139,7 +139,7 @@ func TestGuardsASizeLimitInDoubtIsALoss(t *testing.T) {
 	} {
 		assertLimitVerdict(t, c.want, c.settings, c.changes+" retention.bytes=400GB")
 	}
-	today := load("brokers=3 disk=500TB replicas=1 "+rate+"retention=5d").With(nil, calc.Pair{Key: "steps", Value: "1d retention.ms=30d"})
+	today := load("brokers=3 disk=500TB replicas=1 "+rate+"retention=5d").With(nil, core.Pair{Key: "steps", Value: "1d retention.ms=30d"})
 	assert.Equal(t, limitLoses, limitVerdict(t, ask(t, today, answer.Compare{With: today.With(nil, pairs("retention.bytes=400GB")...)}).Brief()))
 	week := ordersWith("retention.ms=604800000")
 	assertLimitVerdict(t, limitLoses, "", "retention.bytes=400GB", week, logDirsOfOrders(50, 50))  // a partition is not measured

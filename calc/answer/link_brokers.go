@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
@@ -25,7 +25,7 @@ func (j *job) withFormerBrokers(q Cluster, d brief.Draft) brief.Draft {
 	if status != brief.Fails && status != brief.Tight {
 		return d // more brokers do not make it worse
 	}
-	former, err := j.again(q, changing(calc.Pair{Key: "brokers", Value: strconv.Itoa(formerBrokers)})).ask()
+	former, err := j.again(q, changing(core.Pair{Key: "brokers", Value: strconv.Itoa(formerBrokers)})).ask()
 	if err != nil || former.Fullest == nil {
 		return d
 	}

@@ -3,7 +3,7 @@ package answer
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -31,7 +31,7 @@ func (j *job) weighDayOfLoad(q Question, a *Answer, s *scenario.Scenario, draft 
 		return entry, true
 	}
 	later, other := j.askWithReading(reading{apply: func(s *scenario.Scenario) *scenario.Scenario {
-		return s.With(nil, []calc.Pair{{Key: cluster.InKey, Value: starts.Text()}})
+		return s.With(nil, []core.Pair{{Key: cluster.InKey, Value: starts.Text()}})
 	}}, q)
 	w := own.Words()
 	today, last := changedBar(own), changedBar(other)

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The expected levels are today's, plus the extra records that no retention has deleted yet.
@@ -27,7 +27,7 @@ func changed(t *testing.T, today, change string) answer.Brief {
 	return comparedWith(t, answer.Input{Settings: pairs(today)}, change).Brief()
 }
 
-func inDays(t calc.Millis) float64 { return float64(t) / float64(calc.Day) }
+func inDays(t units.Millis) float64 { return float64(t) / float64(units.Day) }
 
 // fixOf returns the value of the fix that changes only one key.
 func fixOf(t *testing.T, b answer.Brief, key string) string {
@@ -69,7 +69,7 @@ func TestALoadEndsHoweverTheClusterIsEntered(t *testing.T) {
 				require.NotNil(t, b.Transition.Settled, change)
 				return b
 			}
-			isAt := func(want float64, got calc.Bytes, change string) {
+			isAt := func(want float64, got units.Bytes, change string) {
 				assert.InDelta(t, want, 100*float64(got)/disk, 2, change)
 			}
 
@@ -83,7 +83,7 @@ func TestALoadEndsHoweverTheClusterIsEntered(t *testing.T) {
 			assert.InDelta(t, days+float64(kept), inDays(*b.Transition.SettlesAt), 1, sale)
 			assert.NotEqual(t, "ok", b.Status, sale)
 
-			longest, err := calc.ParseMillis(fixOf(t, b, "for"))
+			longest, err := units.ParseMillis(fixOf(t, b, "for"))
 			require.NoError(t, err)
 			highest, err := strconv.ParseFloat(strings.TrimSuffix(fixOf(t, b, "throughput"), "x"), 64)
 			require.NoError(t, err)

@@ -1,7 +1,7 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/provider"
@@ -19,7 +19,7 @@ type Span struct {
 // Marks divides a sentence of an answer into spans, for a display that stresses figures and keys, or that has no command line.
 func Marks(sentence string) (spans []Span) {
 	isKey := func(key string) bool {
-		_, _, isSetting := calc.SettingOf(key)
+		_, _, isSetting := core.SettingOf(key)
 		_, isOption := provider.OptionOf(key)
 		return isSetting || isOption || key == cluster.InKey
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
@@ -36,7 +36,7 @@ func TestAllQuestionsStartFromTheSameMeasuredSize(t *testing.T) {
 		for _, a := range []*answer.Answer{partition, cluster, ask(t, s, answer.Service{ID: "apache-kafka"})} {
 			assert.InEpsilon(t, want, float64(a.Fullest.Peak), 0.03, "%T %s", a.Detail, settings)
 		}
-		full, dir := partition.Detail.(*calc.Answer).Disk.Full.At, cluster.Detail.(*fleet.Result).Dirs[0]
+		full, dir := partition.Detail.(*core.Answer).Disk.Full.At, cluster.Detail.(*fleet.Result).Dirs[0]
 		last := len(fleet.Levels) - 1
 		assert.GreaterOrEqual(t, full+full/100, dir.Crosses[last], settings)
 		assert.LessOrEqual(t, full-full/100, dir.Surely[last], settings)

@@ -11,13 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func scenarioOf(settings string, files ...inventory.Source) *answer.Scenario {
@@ -44,7 +45,7 @@ type throughputJSON struct {
 	Unknown  []string `json:"unknown_throughput"`
 	Findings []struct {
 		ID, Text string
-		Try      []calc.Pair
+		Try      []core.Pair
 	}
 	Measured struct {
 		Bytes  int64
@@ -133,7 +134,7 @@ func TestSeveralTopicsGrowByOneFactor(t *testing.T) {
 func TestAllQuestionsUseTheSizeLimit(t *testing.T) {
 	t.Parallel()
 	const settings = "partitions=8 replication.factor=3 brokers=6 retention.bytes=100GiB"
-	want := 5 * (101*calc.GiB + 20*calc.MiB) // Kafka puts five replicas on one broker
+	want := 5 * (101*units.GiB + 20*units.MiB) // Kafka puts five replicas on one broker
 	s := scenarioOf(settings + " disk=500GiB")
 	assert.Equal(t, want, ask(t, scenarioOf(settings), answer.Size{}).Fullest.Peak)
 	assert.Equal(t, want, ask(t, s, answer.Service{ID: "apache-kafka"}).Fullest.Peak)
@@ -161,7 +162,7 @@ func TestAllQuestionsInferTheSameThroughput(t *testing.T) {
 	}
 	parts := throughputsOf(t, ask(t, s, answer.Partition{})).Measured
 	assert.Equal(t, int64(9e12), parts.Within+parts.Past)
-	assert.Less(t, parts.Past, int64(36*2*calc.GiB))
+	assert.Less(t, parts.Past, int64(36*2*units.GiB))
 }
 
 // A size was measured with the old settings, so a change must not be explained by another throughput.
@@ -186,18 +187,18 @@ func TestAChangeKeepsTheInferredThroughput(t *testing.T) {
 
 	slow := scenarioOf("topic.size=39GB partitions=3 replication.factor=3 retention.ms=1d")
 	before := throughputsOf(t, ask(t, slow, answer.Partition{}))
-	assert.Contains(t, before.Findings[0].Try, calc.Pair{Key: "topic.produce", Value: "132kB/s"})
+	assert.Contains(t, before.Findings[0].Try, core.Pair{Key: "topic.produce", Value: "132kB/s"})
 }
 
 func TestTheTimeToFullCountsFromTheMeasuredSize(t *testing.T) {
 	t.Parallel()
 	// 60 GB in 10 h leaves 40 GB, which last 6 h 40 min.
 	s := scenarioOf("partition.size=60GB oldest.record=10h retention.ms=-1 brokers=1 disk=100GB")
-	full := ask(t, s, answer.Partition{}).Detail.(*calc.Answer).Disk.Full.At
-	assert.InDelta(t, int64(400*calc.Minute), int64(full), float64(5*calc.Minute))
+	full := ask(t, s, answer.Partition{}).Detail.(*core.Answer).Disk.Full.At
+	assert.InDelta(t, int64(400*units.Minute), int64(full), float64(5*units.Minute))
 	assert.Contains(t, ask(t, s, answer.Cluster{}).Summary, "full after 6 h")
 
-	lowered := ask(t, scenarioOf("partition.size=700GB retention.ms=7d").With(nil, calc.Pair{Key: "steps", Value: "1h retention.ms=1d"}), answer.Partition{})
+	lowered := ask(t, scenarioOf("partition.size=700GB retention.ms=7d").With(nil, core.Pair{Key: "steps", Value: "1h retention.ms=1d"}), answer.Partition{})
 	assert.Regexp(t, `frees (59|60)\d\sGB`, strings.ReplaceAll(lowered.Summary, "\u00a0", " "))
 }
 

@@ -8,27 +8,27 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Package permit tests its rules. The rows here test that the export and the scan tell it what the files show.
 
 const (
 	source, receiver = firstBrokerID, firstBrokerID + 1
-	terabyte         = calc.Bytes(1e12)
+	terabyte         = units.Bytes(1e12)
 )
 
 // guardedMove is a cluster whose second broker is empty. Each broker has two disks.
 type guardedMove struct {
 	*movingCluster
 	settings string
-	outside  map[*snapshot.LogDir]calc.Bytes // data that is not in replicas
+	outside  map[*snapshot.LogDir]units.Bytes // data that is not in replicas
 }
 
 func newGuardedMove() *guardedMove {
-	c := newMovingCluster(3, 1, 2, func() calc.Bytes { return terabyte })
+	c := newMovingCluster(3, 1, 2, func() units.Bytes { return terabyte })
 	for i := range c.Brokers {
 		c.Brokers[i].VersionGuess = "v4.3"
 	}
@@ -36,7 +36,7 @@ func newGuardedMove() *guardedMove {
 	for n, p := range c.Topics[0].Partitions {
 		p.Logs[0].Dir, p.Logs[1].Dir = int32(n%2), int32(n%2)
 	}
-	g := &guardedMove{movingCluster: c, outside: map[*snapshot.LogDir]calc.Bytes{}}
+	g := &guardedMove{movingCluster: c, outside: map[*snapshot.LogDir]units.Bytes{}}
 	g.outside[&c.broker(source).LogDirs[1]] = terabyte / 5 // so that nothing moves within that broker
 	return g
 }

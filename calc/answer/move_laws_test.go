@@ -12,17 +12,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // fillTo adds other data until a log directory is some percent full. It must follow [movingCluster.file].
 func fillTo(dir *snapshot.LogDir, percent int) {
-	*dir.Usable = min(*dir.Usable, *dir.Total/100*calc.Bytes(100-percent))
+	*dir.Usable = min(*dir.Usable, *dir.Total/100*units.Bytes(100-percent))
 }
 
 func isAboveLimit(dir snapshot.LogDir) bool { return *dir.Usable < *dir.Total/5 }
@@ -42,7 +42,7 @@ func (c *movingCluster) stop(id int32) {
 // crowdedCluster returns a cluster with disks of different sizes, of which a third are above the usage limit.
 func crowdedCluster(random *rand.Rand) *movingCluster {
 	brokers := 3 + random.IntN(2)
-	c := newMovingCluster(brokers, 1, 2+random.IntN(2), func() calc.Bytes { return terabyte * calc.Bytes(1+random.IntN(3)) })
+	c := newMovingCluster(brokers, 1, 2+random.IntN(2), func() units.Bytes { return terabyte * units.Bytes(1+random.IntN(3)) })
 	for i := range 3 {
 		assignment := make([][]int32, 3+random.IntN(4))
 		for n := range assignment {
@@ -50,7 +50,7 @@ func crowdedCluster(random *rand.Rand) *movingCluster {
 				assignment[n] = append(assignment[n], int32(firstBrokerID+b))
 			}
 		}
-		c.add(fmt.Sprint("topic", i), map[string]string{"retention.ms": "-1"}, terabyte/1000*calc.Bytes(5+random.IntN(20<<i)), assignment)
+		c.add(fmt.Sprint("topic", i), map[string]string{"retention.ms": "-1"}, terabyte/1000*units.Bytes(5+random.IntN(20<<i)), assignment)
 	}
 	if random.IntN(3) > 0 {
 		c.stop(int32(firstBrokerID + brokers - 1))
@@ -91,10 +91,10 @@ func TestNoCopyGoesAboveTheLimitWhileItsBrokerHasRoom(t *testing.T) {
 			type arrival struct {
 				broker *snapshot.Broker
 				path   string
-				bytes  calc.Bytes
+				bytes  units.Bytes
 			}
 			var arrivals []arrival
-			received := map[string]calc.Bytes{}
+			received := map[string]units.Bytes{}
 			for _, m := range movesIn(t, moves.Text) {
 				topic := c.Topics[slices.IndexFunc(c.Topics, func(t snapshot.Topic) bool { return t.Name == m.Topic })]
 				for i, id := range m.Replicas {
@@ -122,7 +122,7 @@ func TestNoCopyGoesAboveTheLimitWhileItsBrokerHasRoom(t *testing.T) {
 // The only receiver has a disk that is nearly full, and one that the lost replicas make fuller still.
 func TestGuardsARepairKeepsItsCordon(t *testing.T) {
 	t.Parallel()
-	c := newMovingCluster(3, 1, 2, func() calc.Bytes { return terabyte })
+	c := newMovingCluster(3, 1, 2, func() units.Bytes { return terabyte })
 	lost := []int32{source, source + 2}
 	c.add("large", map[string]string{"retention.ms": "-1"}, terabyte/10, slices.Repeat([][]int32{lost}, 9))
 	c.add("small", map[string]string{"retention.ms": "-1"}, terabyte/100, slices.Repeat([][]int32{lost}, 5))
@@ -147,7 +147,7 @@ func TestGuardsARepairKeepsItsCordon(t *testing.T) {
 
 func TestFreeingSpacePrefersADiskBelowTheLimit(t *testing.T) {
 	t.Parallel()
-	c := newMovingCluster(2, 1, 2, func() calc.Bytes { return terabyte })
+	c := newMovingCluster(2, 1, 2, func() units.Bytes { return terabyte })
 	c.broker(receiver).LogDirs[1].Total = new(10 * terabyte)
 	c.add("orders", map[string]string{"retention.ms": "-1"}, terabyte/50, slices.Repeat([][]int32{{source}}, 45))
 	c.add("large", map[string]string{"retention.ms": "-1"}, 5*terabyte, [][]int32{{receiver}})
@@ -203,11 +203,11 @@ func TestGuardsNoLowerRetentionIsOfferedDuringAMove(t *testing.T) {
 	for seed := range testsize.Pick(4, 30) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(uint64(seed), 3))
-			c := newMovingCluster(1+random.IntN(2), 1, 2, func() calc.Bytes { return terabyte })
+			c := newMovingCluster(1+random.IntN(2), 1, 2, func() units.Bytes { return terabyte })
 			partitions, days := 2+random.IntN(5), 5+random.IntN(20)
-			stored := terabyte / 100 * calc.Bytes(50+random.IntN(25))
-			config := map[string]string{"retention.ms": fmt.Sprint(int64(days) * int64(calc.Day))}
-			c.add("orders", config, stored/calc.Bytes(partitions), slices.Repeat([][]int32{{source}}, partitions))
+			stored := terabyte / 100 * units.Bytes(50+random.IntN(25))
+			config := map[string]string{"retention.ms": fmt.Sprint(int64(days) * int64(units.Day))}
+			c.add("orders", config, stored/units.Bytes(partitions), slices.Repeat([][]int32{{source}}, partitions))
 			settings := fmt.Sprintf("topic.produce=%dGB/d placement=kafka", (2000+random.IntN(3000))/days)
 			for name := range offeredRetentions(t, settings, c.file()) {
 				offered[name] = true
@@ -215,7 +215,7 @@ func TestGuardsNoLowerRetentionIsOfferedDuringAMove(t *testing.T) {
 
 			p := &c.Topics[0].Partitions[random.IntN(partitions)]
 			if seed%2 == 0 {
-				p.Logs = append(p.Logs, snapshot.Log{Broker: source, Dir: 1, Bytes: calc.GiB, Future: true})
+				p.Logs = append(p.Logs, snapshot.Log{Broker: source, Dir: 1, Bytes: units.GiB, Future: true})
 			} else { // only a listing shows the copy
 				c.broker(source).LogDirs[1].Other = []snapshot.Entry{{Name: fmt.Sprintf("orders-%d.0a1b-future", p.ID), Kind: snapshot.KindFuture}}
 			}

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // One partition of 100 GB with two replicas leaves broker 3.
@@ -33,8 +33,8 @@ func TestGuardsAThrottleEndsItsMove(t *testing.T) {
 func TestGuardsAnExportCountsOnlyTheLeaderThatAScanShows(t *testing.T) {
 	t.Parallel()
 	least := func(leaders ...int32) int {
-		c := newMovingCluster(5, 1, 1, func() calc.Bytes { return 1000 * calc.GiB })
-		c.add("orders", map[string]string{"retention.ms": "86400000"}, 80*calc.GiB, [][]int32{{101, 105}, {102, 105}})
+		c := newMovingCluster(5, 1, 1, func() units.Bytes { return 1000 * units.GiB })
+		c.add("orders", map[string]string{"retention.ms": "86400000"}, 80*units.GiB, [][]int32{{101, 105}, {102, 105}})
 		for i, id := range leaders {
 			c.Topics[0].Partitions[i].Leader = &id
 		}
@@ -74,9 +74,9 @@ func TestGuardsNoStepWaitsForEverOrGoesBackIntoAFullDisk(t *testing.T) {
 
 func TestGuardsAScanNamesARunningMove(t *testing.T) {
 	t.Parallel()
-	for _, size := range []calc.Bytes{150 * calc.GiB, 205 * calc.GiB} { // the second is above the usage limit
+	for _, size := range []units.Bytes{150 * units.GiB, 205 * units.GiB} { // the second is above the usage limit
 		screen := func(edit func(*movingCluster)) (status, text string) {
-			c := newMovingCluster(4, 1, 1, func() calc.Bytes { return 1000 * calc.GiB })
+			c := newMovingCluster(4, 1, 1, func() units.Bytes { return 1000 * units.GiB })
 			c.add("orders", map[string]string{"retention.ms": "604800000"}, size, slices.Repeat([][]int32{{101, 102}}, 4))
 			edit(c)
 			a := ask(t, load("throughput=1kB/s", c.file()), answer.Scan{})
@@ -92,7 +92,7 @@ func TestGuardsAScanNamesARunningMove(t *testing.T) {
 			p := &c.Topics[0].Partitions[1]
 			p.Replicas, p.Adding, p.Removing = []int32{103, 102, 101}, []int32{103}, []int32{101}
 			p.Logs = append(p.Logs, p.Logs[0])
-			p.Logs[2].Broker, p.Logs[2].Bytes = 103, size-110*calc.GiB
+			p.Logs[2].Broker, p.Logs[2].Bytes = 103, size-110*units.GiB
 		})
 		assert.Regexp(t, "orders-1 is in progress, with 110 GiB still to copy", moving)
 		assert.NotRegexp(t, "placement=balanced|stall", moving)

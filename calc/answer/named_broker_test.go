@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // movesFor returns the moves of a change, and all that their export says on one line.
@@ -40,7 +40,7 @@ func TestGuardsOnlyTheNamedBrokerIsEmptied(t *testing.T) {
 					assignment[n] = append(assignment[n], int32(firstBrokerID+(n+k)%6))
 				}
 			}
-			c.addKept(fmt.Sprint("topic", i), terabyte/1000*(5+calc.Bytes(random.IntN(20))), assignment...)
+			c.addKept(fmt.Sprint("topic", i), terabyte/1000*(5+units.Bytes(random.IntN(20))), assignment...)
 		}
 		named := int32(firstBrokerID + random.IntN(5))
 		if seed/3%3 == 2 {

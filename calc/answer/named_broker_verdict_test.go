@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ringCluster returns a cluster with one topic, whose partitions each have three neighboring brokers.
@@ -191,7 +191,7 @@ func TestGuardsABrokerThatIsBeingEmptiedReceivesNoReplica(t *testing.T) {
 		}
 		const settings = "racks=1 disk=1TB horizon=10d orders:throughput=0 small:throughput=0"
 		for _, today := range []*answer.Scenario{load(settings, c.file()), load(settings, c.listings()...)} {
-			freed := ask(t, today, answer.Scan{Free: 50 * calc.GiB, On: "101:/kafka/0"}).Detail.(*answer.ScanResult).Free
+			freed := ask(t, today, answer.Scan{Free: 50 * units.GiB, On: "101:/kafka/0"}).Detail.(*answer.ScanResult).Free
 			require.Equal(t, "move", string(freed[0].Kind))
 			assert.Equal(t, keepsOne, strings.Contains(strings.Join(freed[0].Commands, " "), `"replicas":[102,`), freed[0].Commands)
 

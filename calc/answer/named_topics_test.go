@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
@@ -73,18 +73,18 @@ func TestNamedTopicsGiveTheFiguresOfASpreadsheet(t *testing.T) {
 
 func TestAMisspelledMetadataTopicIsNeverSafe(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		name := calc.MetadataTopicName
+		name := core.MetadataTopicName
 		for range rapid.IntRange(1, 3).Draw(t, "mistakes") {
 			at := rapid.IntRange(0, len(name)-1).Draw(t, "at")
 			name = name[:at] + rapid.SampledFrom([]string{"", "-", ".", "e", "M", "ss"}).Draw(t, "typed") + name[at+1:]
 		}
-		if name == calc.MetadataTopicName {
+		if name == core.MetadataTopicName {
 			t.Skip("the mistakes cancel out")
 		}
 		s := answer.Load(answer.Input{Settings: pairs("remote.storage.enable=true orders:retention=30d " + name + ":retention=7d")})
 		_, err := answer.Ask(context.Background(), s, answer.Metadata{})
 		require.Error(t, err, name)
-		assert.Contains(t, err.Error(), "did you mean "+calc.MetadataTopicName)
+		assert.Contains(t, err.Error(), "did you mean "+core.MetadataTopicName)
 	})
 }
 

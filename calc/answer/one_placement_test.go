@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
@@ -18,18 +17,19 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // idleCluster returns brokers with disks of 1 TB, which are in some racks in turn. Its topics keep their sizes.
 func idleCluster(brokers, racks, dirs int) *movingCluster {
-	c := newMovingCluster(brokers, 1, dirs, func() calc.Bytes { return terabyte })
+	c := newMovingCluster(brokers, 1, dirs, func() units.Bytes { return terabyte })
 	for i := range c.Brokers {
 		c.Brokers[i].Rack = fmt.Sprint("zone-", i%racks)
 	}
 	return c
 }
 
-func (c *movingCluster) addKept(name string, size calc.Bytes, assignment ...[]int32) {
+func (c *movingCluster) addKept(name string, size units.Bytes, assignment ...[]int32) {
 	c.add(name, map[string]string{"retention.ms": "-1"}, size, assignment)
 }
 
@@ -59,7 +59,7 @@ func drawIdleCluster(random *rand.Rand) *movingCluster {
 				assignment[n] = append(assignment[n], int32(firstBrokerID+b))
 			}
 		}
-		c.addKept(fmt.Sprint("topic", i), calc.Bytes(5+random.IntN(20))*calc.GiB, assignment...)
+		c.addKept(fmt.Sprint("topic", i), units.Bytes(5+random.IntN(20))*units.GiB, assignment...)
 		for _, p := range c.Topics[i].Partitions {
 			for k := range p.Logs {
 				p.Logs[k].Dir = int32(random.IntN(dirs))
@@ -89,7 +89,7 @@ func TestTheComparedLevelIsThatOfTheMoves(t *testing.T) {
 		assert.Equal(t, brokers < len(c.Brokers), o.Empties(), seed)
 
 		isRemoved := func(id int32) bool { return int(id) >= firstBrokerID+brokers }
-		used := map[*snapshot.LogDir]calc.Bytes{}
+		used := map[*snapshot.LogDir]units.Bytes{}
 		for _, topic := range c.Topics {
 			for _, p := range topic.Partitions {
 				m := clusters.Move{Brokers: p.Replicas, Dirs: make([]string, len(p.Replicas))}
@@ -226,7 +226,7 @@ func TestABalancedRepairChoosesTheLogDirectories(t *testing.T) {
 // Of 150 parts, each broker can hold 75, but only if one has seven of the eight small partitions.
 func TestBalancingGathersATopicOnlyAboveTheLimit(t *testing.T) {
 	t.Parallel()
-	for scale, want := range map[calc.Bytes]calc.Bytes{100: 75, 200: 80} {
+	for scale, want := range map[units.Bytes]units.Bytes{100: 75, 200: 80} {
 		c := idleCluster(2, 1, 1)
 		c.addKept("large", terabyte/scale*70, []int32{101})
 		c.addKept("small", terabyte/scale*5, slices.Repeat([][]int32{{101}, {102}}, 4)...)

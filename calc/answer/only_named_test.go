@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the law that a change alters only what it names.
@@ -61,7 +61,7 @@ func TestWhichDisksAChangeHas(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		today, change string
-		size          calc.Bytes // of the fullest disk
+		size          units.Bytes // of the fullest disk
 		isAssumed     bool
 	}{
 		{"log.dirs=/a:1TB,/b:2TB", "log.dirs=/b", 2e12, false},
@@ -97,9 +97,9 @@ func threeRunningTopics(isTyped bool) *answer.Scenario {
 }
 
 type solvedChange struct {
-	Varied    []string    `json:"varied_topics"`
-	Factor    *float64    `json:"throughput_factor"`
-	Retention calc.Millis `json:"retention_ms"`
+	Varied    []string     `json:"varied_topics"`
+	Factor    *float64     `json:"throughput_factor"`
+	Retention units.Millis `json:"retention_ms"`
 }
 
 func solveChange(t *testing.T, today *answer.Scenario, changes string, target sizing.Target) (a *answer.Answer, solved solvedChange) {
@@ -152,7 +152,7 @@ func TestGuardsASharedRetentionCutsNoTopicNeedlessly(t *testing.T) {
 	} {
 		a, solved := solveChange(t, threeRunningTopics(false), c.change, sizing.Retention)
 		assert.ElementsMatch(t, strings.Fields(c.varied), solved.Varied, c)
-		assert.InEpsilon(t, c.days, float64(solved.Retention)/float64(calc.Day), 0.05, c)
+		assert.InEpsilon(t, c.days, float64(solved.Retention)/float64(units.Day), 0.05, c)
 		assert.Equal(t, c.deletes, strings.HasPrefix(a.Brief().Headline, "The change deletes"), a.Brief().Headline)
 	}
 }
@@ -166,7 +166,7 @@ func TestGuardsALongerRetentionIsNotSolvedBelowTodays(t *testing.T) {
 		assert.Equal(t, isHeld, strings.Contains(findings, "Today's retention stays"), findings)
 		assert.Equal(t, !isHeld, strings.Contains(findings, "requested retention stays for topic audit"), findings)
 		assert.Equal(t, isHeld, link.Pairs(a.Plan().Solved).Get("audit:retention.ms") == "90d", days)
-		assert.Equal(t, isHeld, a.Detail.(*sizing.Result).Topics[2].Config["retention.ms"] == int64(90*calc.Day), days)
+		assert.Equal(t, isHeld, a.Detail.(*sizing.Result).Topics[2].Config["retention.ms"] == int64(90*units.Day), days)
 	}
 }
 

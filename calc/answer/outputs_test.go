@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -44,7 +44,7 @@ const alterCommand = "$ kafka-configs.sh --alter --topic orders --add-config ret
 func TestGuardsOfADeletionFromAPaste(t *testing.T) {
 	t.Parallel()
 	deletes := func(text string, brokers map[string]int32) (bool, []inventory.Output) {
-		r := askPaste(t, answer.Scan{Free: 10 * calc.GiB}, text, brokers).Detail.(*answer.ScanResult)
+		r := askPaste(t, answer.Scan{Free: 10 * units.GiB}, text, brokers).Detail.(*answer.ScanResult)
 		return strings.Contains(fmt.Sprint(r.Free), "retention."), r.Outputs
 	}
 	text := pastedDf("$", 91) + pastedCluster(90, 40)

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // plansWithMargins cover the ways in which a topic is sized.
@@ -32,7 +32,7 @@ func TestAHigherMarginNeverNeedsLessDisk(t *testing.T) {
 	t.Parallel()
 	testseed.CheckFew(t, 15, func(t *rapid.T) {
 		plan := rapid.SampledFrom(plansWithMargins).Draw(t, "plan")
-		disk := func(format string, shares ...any) calc.Bytes {
+		disk := func(format string, shares ...any) units.Bytes {
 			return fullestWith(t, answer.Size{Seeds: 1, AnswerOnly: true}, plan+" "+fmt.Sprintf(format, shares...)).Size
 		}
 		overhead, headroom := rapid.IntRange(0, 80).Draw(t, "overhead"), rapid.IntRange(0, 50).Draw(t, "headroom")

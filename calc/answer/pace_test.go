@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -44,7 +44,7 @@ func (p paced) statusOf(t *testing.T, settings ...string) string {
 }
 
 // slightlyMore returns a setting whose value is 7 % higher. Rounding to whole hours gives up at most a sixteenth.
-func slightlyMore(t *testing.T, p calc.Pair) string {
+func slightlyMore(t *testing.T, p core.Pair) string {
 	t.Helper()
 	parts := regexp.MustCompile(`^([\d.]+)(.*)$`).FindStringSubmatch(p.Value)
 	require.NotNil(t, parts, p.Value)

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestOmittedPartitionCount(t *testing.T) {
@@ -40,9 +40,9 @@ func TestASavedPlanKeepsItsDefaults(t *testing.T) {
 	}
 	stored, current := size("", "even"), size(`"horizon": null, `, "auto")
 	assert.Equal(t, 6, stored.Topics[0].Partitions)
-	assert.Equal(t, 365*calc.Day, stored.Horizon)
+	assert.Equal(t, 365*units.Day, stored.Horizon)
 	assert.Equal(t, 42, current.Topics[0].Partitions)
-	assert.Greater(t, current.Horizon, 500*calc.Day)
+	assert.Greater(t, current.Horizon, 500*units.Day)
 }
 
 func TestASolvedValueFitsWithItsOwnPartitionCount(t *testing.T) {

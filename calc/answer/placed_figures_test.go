@@ -10,21 +10,22 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The figures of a sentence must know every setting that the simulation knows.
 
 // drawPlaced returns the settings of six partitions on some disks, without a throughput and a retention.
-func drawPlaced(random *rand.Rand) []calc.Pair {
+func drawPlaced(random *rand.Rand) []core.Pair {
 	settings := pairs(fmt.Sprintf("partitions=6 brokers=%d replication.factor=%d overhead=%d%% log.dirs=%d",
 		anyOf(random, 3, 4, 6), anyOf(random, 1, 2, 3), anyOf(random, 0, 25, 100), anyOf(random, 1, 1, 2)))
-	return append(settings, calc.Pair{Key: "skew", Value: anyOf(random, "even", "zipf 1", "weights 95 1 1 1 1 1")})
+	return append(settings, core.Pair{Key: "skew", Value: anyOf(random, "even", "zipf 1", "weights 95 1 1 1 1 1")})
 }
 
-func simulateWith(t *testing.T, settings []calc.Pair, more string) *answer.Answer {
+func simulateWith(t *testing.T, settings []core.Pair, more string) *answer.Answer {
 	return ask(t, answer.Load(answer.Input{Settings: append(pairs(more), settings...)}), answer.Partition{})
 }
 
@@ -34,14 +35,14 @@ func timeAfter(t *testing.T, words, text string) float64 {
 	if found == nil {
 		return 0
 	}
-	ms, err := calc.ParseMillis(strings.NewReplacer("days", "d", "day", "d", "hours", "h", "hour", "h", "minutes", "min", "minute", "min", " ", "").Replace(found[1]))
+	ms, err := units.ParseMillis(strings.NewReplacer("days", "d", "day", "d", "hours", "h", "hour", "h", "minutes", "min", "minute", "min", " ", "").Replace(found[1]))
 	require.NoError(t, err, text)
 	return float64(ms)
 }
 
 func fullAt(t *testing.T, a *answer.Answer) float64 {
-	at := a.Detail.(*calc.Answer).Disk.Full.At
-	require.NotEqual(t, calc.Never, at)
+	at := a.Detail.(*core.Answer).Disk.Full.At
+	require.NotEqual(t, units.Never, at)
 	return float64(at)
 }
 
@@ -52,7 +53,7 @@ func TestAFigureAtOneMBPerSecondIsThatOfThisThroughput(t *testing.T) {
 		settings, more := drawPlaced(random), "retention.ms=-1 disk=500GB "+anyOf(random, "", "segment.bytes=64MiB", "topic.size=100GB", "produce.daily=50,300")
 		headline := simulateWith(t, settings, more).Brief().Headline
 		want := fullAt(t, simulateWith(t, settings, more+" topic.produce=1MB/s horizon=200d"))
-		assert.InDelta(t, want, timeAfter(t, " in", headline), want/100+float64(5*calc.Hour), "%v %s: %s", settings, more, headline)
+		assert.InDelta(t, want, timeAfter(t, " in", headline), want/100+float64(5*units.Hour), "%v %s: %s", settings, more, headline)
 	}
 }
 
@@ -77,9 +78,9 @@ func TestADateBeyondTheHorizonIsThatOfALongerOne(t *testing.T) {
 
 func TestASizeLimitThatFitsHasNoDate(t *testing.T) {
 	t.Parallel()
-	settings := []calc.Pair{{Key: "skew", Value: "weights 2 1 1"}}
+	settings := []core.Pair{{Key: "skew", Value: "weights 2 1 1"}}
 	const topic = "topic.produce=1MB/s retention.ms=20y partitions=3 replication.factor=3 brokers=3 disk=100TB horizon=30d "
-	assert.InEpsilon(t, float64(1153*calc.Day), timeAfter(t, "is full after", written(t, simulateWith(t, settings, topic), answer.Text)), 0.005)
+	assert.InEpsilon(t, float64(1153*units.Day), timeAfter(t, "is full after", written(t, simulateWith(t, settings, topic), answer.Text)), 0.005)
 	assert.NotContains(t, written(t, simulateWith(t, settings, topic+"retention.bytes=30TB"), answer.Text), "fills up")
 }
 

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
@@ -26,7 +26,7 @@ carts,5,3,900kB/s,6d
 audit,3,3,10kB/s,7d
 `
 
-func asArguments(settings []calc.Pair) (text string) {
+func asArguments(settings []core.Pair) (text string) {
 	for _, p := range settings {
 		text += " " + p.Key + "=" + p.Value
 	}

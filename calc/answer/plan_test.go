@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	merged "github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func drawPlan(t *rapid.T) *answer.Scenario {
@@ -70,10 +70,10 @@ func decidingDisk(t require.TestingT, p *answer.Plan) (fullest answer.PlanDisk) 
 }
 
 // largestReplicas returns the sum of the largest replica of each topic in the answer of [answer.Cluster].
-func largestReplicas(a *answer.Answer) (sum calc.Bytes) {
+func largestReplicas(a *answer.Answer) (sum units.Bytes) {
 	w := merged.WorkloadOf(a.Detail.(*fleet.Result))
 	for _, t := range w.Topics {
-		var largest calc.Bytes
+		var largest units.Bytes
 		for _, i := range t.Profiles {
 			largest = max(largest, w.Profiles[i].Peak)
 		}
@@ -151,7 +151,7 @@ func TestLargestSizeLimit(t *testing.T) {
 	for _, more := range []string{"", "topic.produce=20MB/s", "topic.produce=5MB/s skew=zipf", "survive=broker log.dirs=2"} {
 		plan := "brokers=4 disk=500GB partitions=10 replication.factor=3 retention.ms=-1 " + more
 		size := *ask(t, load(plan), answer.Size{For: "retention.bytes"}).Detail.(*sizing.Result).RetentionBytes
-		for limit, fits := range map[calc.Bytes]bool{size: true, size * 104 / 100: false} {
+		for limit, fits := range map[units.Bytes]bool{size: true, size * 104 / 100: false} {
 			disk := decidingDisk(t, ask(t, load(fmt.Sprintf("%s retention.bytes=%d", plan, limit)), answer.Cluster{}).Plan())
 			assert.Equal(t, fits, disk.Peak <= disk.Size*8/10, more)
 		}
@@ -162,7 +162,7 @@ func TestLargestSizeLimit(t *testing.T) {
 
 	compacted := ask(t, load("brokers=1 disk=200GB partitions=6 cleanup.policy=compact,delete"), answer.Size{For: "retention.bytes"}).Plan().Solved
 	cleaned := load("brokers=1 disk=200GB partitions=6 cleanup.policy=compact,delete topic.produce=1MB/s").With(nil, compacted...)
-	assert.Less(t, ask(t, cleaned, answer.Cluster{}).Fullest.Peak, calc.Bytes(160e9), "the copies of the log cleaner fit too")
+	assert.Less(t, ask(t, cleaned, answer.Cluster{}).Fullest.Peak, units.Bytes(160e9), "the copies of the log cleaner fit too")
 
 	needed := answer.Load(answer.Input{Topics: []string{"orders", "_schemas", "app-by-key-repartition"}, Settings: pairs("brokers=3 disk=1TB partitions=3")})
 	solved := ask(t, needed, answer.Size{For: "retention.bytes"}).Plan().Solved

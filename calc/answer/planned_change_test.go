@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/link"
@@ -152,7 +152,7 @@ func TestServiceGivesNoAllClearToAnOverflowOnTheWay(t *testing.T) {
 }
 
 // withSolution returns a plan that asks whether the solution of another fits.
-func withSolution(d answer.Document, solved []calc.Pair) answer.Document {
+func withSolution(d answer.Document, solved []core.Pair) answer.Document {
 	d.Question, d.Topics = "fit", slices.Clone(d.Topics)
 	for _, p := range solved {
 		if name, key, isNamed := strings.Cut(p.Key, ":"); isNamed {
@@ -186,7 +186,7 @@ func TestSolutionOfAChangeHoldsInItsComparison(t *testing.T) {
 		assert.Equal(t, checked.Brief().Transition, a.Brief().Transition, "%v in %s", solved, plan.Encode())
 		if plan.Question == "disk" {
 			smaller := *a.Detail.(*sizing.Result).DiskBytes / 100 * 97
-			b := askPlan(t, withSolution(plan, []calc.Pair{{Key: "disk", Value: smaller.Text()}})).Brief()
+			b := askPlan(t, withSolution(plan, []core.Pair{{Key: "disk", Value: smaller.Text()}})).Brief()
 			assert.Greater(t, b.Transition.Highest, smaller/100*80, "a smaller disk is above the limit at some time: %s", plan.Encode())
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
@@ -17,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // withSeries returns a scenario whose topic has some rates in MB/s, for six hours each. Without any, it has no series.
@@ -25,7 +25,7 @@ func withSeries(settings string, rates ...int64) *answer.Scenario {
 	if rates != nil {
 		series := &kafkaconf.Series{Unit: kafkaconf.BytesPerSecond}
 		for i, rate := range rates {
-			series.Pieces = append(series.Pieces, kafkaconf.Piece{At: calc.Millis(i) * 6 * calc.Hour, Length: 6 * calc.Hour, Amount: rate * 1e6 * 6 * 3600})
+			series.Pieces = append(series.Pieces, kafkaconf.Piece{At: units.Millis(i) * 6 * units.Hour, Length: 6 * units.Hour, Amount: rate * 1e6 * 6 * 3600})
 		}
 		in.Series, in.SeriesScope = &inventory.Series{Series: series, Place: inventory.Place{File: "series.csv"}}, "topic"
 	}
@@ -247,7 +247,7 @@ func TestRunningTopicsReceiveTheRestOfASpecifiedTotal(t *testing.T) {
 			assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, "%s of %s", rate, total)
 		}
 	}
-	series := &kafkaconf.Series{Unit: kafkaconf.BytesPerSecond, Pieces: []kafkaconf.Piece{{Length: calc.Day, Amount: 86400e6}}}
+	series := &kafkaconf.Series{Unit: kafkaconf.BytesPerSecond, Pieces: []kafkaconf.Piece{{Length: units.Day, Amount: 86400e6}}}
 	for total, want := range map[string]string{"1.3MB/s": answer.StatusOK, "20MB/s": answer.StatusUnknown} {
 		s := answer.Load(answer.Input{
 			Files: running[:2], Settings: pairs("disk=1TB horizon=30d cluster.produce=" + total),

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestGuardsARunningDrainComesBeforeAnyDeletion(t *testing.T) {
@@ -20,7 +20,7 @@ func TestGuardsARunningDrainComesBeforeAnyDeletion(t *testing.T) {
 		startMove(&c.Topics[0].Partitions[i], 102, 104)
 	}
 	for on, isDrained := range map[string]bool{"102": true, "101": false} {
-		first := ask(t, c.idle(), answer.Scan{Free: 50 * calc.GiB, On: on}).Detail.(*answer.ScanResult).Target.First
+		first := ask(t, c.idle(), answer.Scan{Free: 50 * units.GiB, On: on}).Detail.(*answer.ScanResult).Target.First
 		assert.Equal(t, isDrained, len(first) > 0 && strings.Contains(first[0].Text, "move frees 186 GiB"), first)
 	}
 	for change, isDrained := range map[string]bool{"remove_broker=102": true, "remove_broker=101": false} {
@@ -80,7 +80,7 @@ func TestGuardsARemovalLeavesOnlyTheCanaryTopicsOfAmazonMSK(t *testing.T) {
 	t.Parallel()
 	for topic, stays := range map[string]bool{"__amazon_msk_canary": true, "__amazon_msk_canary_state": true, "__amazon_msk_connect_status": false} {
 		c := ringCluster(4, 1)
-		c.addKept(topic, calc.MiB, []int32{102, 103})
+		c.addKept(topic, units.MiB, []int32{102, 103})
 		m, rows, said := movesFor(t, load("disk=1TB horizon=10d orders:throughput=0 "+topic+":throughput=0", c.file()), "remove_broker=102")
 		require.False(t, m.Incomplete, said)
 		assert.Contains(t, fmt.Sprint(rows), "orders")

@@ -5,12 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file calculates the options of a report. A fix keeps the peak that its search has simulated.
@@ -76,15 +77,15 @@ func prospectOf(b *brief.Brief) (p brief.Prospect) {
 // unless the rest needs that room.
 func (o origin) withoutRemedy(b *brief.Brief, d *brief.Decision) *brief.Brief {
 	var remedy brief.Remedies
-	var undo []calc.Pair
+	var undo []core.Pair
 	hasRest := false
 	for _, e := range b.Appendix.Changes {
-		isShortened := func(p calc.Pair) bool { return p.Key == e.Key || names.WithoutTopic(p.Key) == e.Key }
+		isShortened := func(p core.Pair) bool { return p.Key == e.Key || names.WithoutTopic(p.Key) == e.Key }
 		switch {
 		case e.Key == "brokers" && isRaised(e):
-			remedy, undo = remedy|brief.MoreBrokers, append(undo, calc.Pair{Key: e.Key, Value: e.Before})
+			remedy, undo = remedy|brief.MoreBrokers, append(undo, core.Pair{Key: e.Key, Value: e.Before})
 		case (e.Key == "disk" || e.Key == "storage") && isRaised(e):
-			remedy, undo = remedy|brief.LargerDisks, append(undo, calc.Pair{Key: e.Key, Value: e.Before})
+			remedy, undo = remedy|brief.LargerDisks, append(undo, core.Pair{Key: e.Key, Value: e.Before})
 		case strings.Contains(names.WithoutTopic(e.Key), "retention.") && slices.ContainsFunc(b.Shortened, isShortened):
 			remedy |= brief.ShorterRetention
 		default:
@@ -109,14 +110,14 @@ func (o origin) withoutRemedy(b *brief.Brief, d *brief.Decision) *brief.Brief {
 
 // isRaised reports whether an edit raises a size or a count.
 func isRaised(e brief.Edit) bool {
-	before, err := calc.ParseBytes(e.Before)
-	after, _ := calc.ParseBytes(e.After) // 0 if it is not set
+	before, err := units.ParseBytes(e.Before)
+	after, _ := units.ParseBytes(e.After) // 0 if it is not set
 	return err == nil && after > before
 }
 
 // variesChange reports whether a fix is only more or less of a change, and so no alternative to it.
 func variesChange(f brief.Fix, change *brief.Brief) bool {
-	return f.CutsTraffic() || slices.ContainsFunc(settingsOf(f), func(p calc.Pair) bool {
+	return f.CutsTraffic() || slices.ContainsFunc(settingsOf(f), func(p core.Pair) bool {
 		return link.Pairs(change.Shortened).Get(p.Key) != "" || slices.ContainsFunc(change.Appendix.Changes, func(e brief.Edit) bool {
 			return p.Key != "horizon" && (p.Key == e.Key || names.WithoutTopic(p.Key) == e.Key && !f.Change.Deletes())
 		})
@@ -135,12 +136,12 @@ func optionsOf(b *brief.Brief, fixes []brief.Fix) brief.Options {
 			fix.Remarks = append(slices.Clip(fix.Remarks), brief.AtUpperEnd)
 		}
 		option, settings := brief.Option{Fix: fix}, link.Pairs(settingsOf(fix))
-		if size, err := calc.ParseBytes(settings.Get("disk")); err == nil && options.On.Disks > 0 && !b.JudgesInstance {
+		if size, err := units.ParseBytes(settings.Get("disk")); err == nil && options.On.Disks > 0 && !b.JudgesInstance {
 			option.Each = size
 			if shares := int64(options.On.Disks) / o.job.in.Volumes(); shares > 1 { // each disk is bought in a round size
-				option.Each = b.Units.Up(calc.Bytes(intmath.MulDivUp(int64(size), 1, shares)))
-				settings = settings.With("disk", (option.Each * calc.Bytes(shares)).Text())
-				option.Peak.Size = calc.Bytes(intmath.MulDiv(int64(option.Peak.Size), int64(option.Each)*shares, int64(size)))
+				option.Each = b.Units.Up(units.Bytes(intmath.MulDivUp(int64(size), 1, shares)))
+				settings = settings.With("disk", (option.Each * units.Bytes(shares)).Text())
+				option.Peak.Size = units.Bytes(intmath.MulDiv(int64(option.Peak.Size), int64(option.Each)*shares, int64(size)))
 			}
 		}
 		if options.Cost.Cents > 0 && o.job != nil {
@@ -168,10 +169,10 @@ func (r retry) cost() brief.Cost {
 	return draft.Cost()
 }
 
-func settingsOf(fix brief.Fix) (settings []calc.Pair) {
+func settingsOf(fix brief.Fix) (settings []core.Pair) {
 	for _, setting := range fix.Settings {
 		key, value, _ := strings.Cut(setting, "=")
-		settings = append(settings, calc.Pair{Key: key, Value: value})
+		settings = append(settings, core.Pair{Key: key, Value: value})
 	}
 	return settings
 }
@@ -181,7 +182,7 @@ func hardwareOf(c *fit.Cluster) brief.Hardware {
 	bought := c.Cluster.AsBought()
 	h := brief.Hardware{Brokers: len(bought.Brokers), Disks: bought.FewestDirs(), Storage: c.StorageText()}
 	each, all := bought.SmallestDir(), bought.Capacity()
-	if all-each*calc.Bytes(h.Brokers*h.Disks) <= all/1000 { // dividing a total loses a little
+	if all-each*units.Bytes(h.Brokers*h.Disks) <= all/1000 { // dividing a total loses a little
 		h.Each = each
 	}
 	return h

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // This file checks that a fix or a figure answers what was requested.
@@ -56,7 +56,7 @@ func TestTheHardwareOfAFixIsForTheRequestedRetention(t *testing.T) {
 	a, _ := solveChange(t, today, added, "retention")
 	disk, _ := solveChange(t, today, added, "disk")
 	brokers, _ := solveChange(t, today, added, "brokers")
-	for _, p := range []calc.Pair{disk.Plan().Solved[0], brokers.Plan().Solved[0]} {
+	for _, p := range []core.Pair{disk.Plan().Solved[0], brokers.Plan().Solved[0]} {
 		assert.Contains(t, fmt.Sprint(a.Brief().Fixes), p.Key+"="+p.Value)
 	}
 }

@@ -1,14 +1,14 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Reservation is the storage that a service reserves for the topics, beside what they use. No figure includes replicas.
 type Reservation struct {
-	Storage, Limit calc.Bytes // 0 if unknown
+	Storage, Limit units.Bytes // 0 if unknown
 	Topics         []ReservedTopic
 	// Rejected is the index of the first topic beyond Limit if they are created in order, or -1. Fitting of its partitions fit.
 	Rejected int
@@ -22,8 +22,8 @@ type Reservation struct {
 type ReservedTopic struct {
 	Name          string // may be "" for the only topic
 	Partitions    int64
-	Reserved      calc.Bytes
-	Used, Doubled calc.Bytes // at the peak, with its throughput and with twice that; 0 if unknown
+	Reserved      units.Bytes
+	Used, Doubled units.Bytes // at the peak, with its throughput and with twice that; 0 if unknown
 }
 
 // Reservation returns what the service of a [Service] question reserves by retention size, or nil if it does not, or if that
@@ -68,7 +68,7 @@ func withDoubledThroughput(r provider.Request) provider.Request {
 		topics[i] = provider.Topic{Name: t.Name, Partitions: t.Partitions, Replicas: t.Replicas}
 		for _, key := range []string{"produce", "topic.produce"} {
 			text, _ := t.Config.Given(key)
-			if rate, err := calc.ParseRate(text); err == nil {
+			if rate, err := units.ParseRate(text); err == nil {
 				topics[i].Config = t.Config
 				_ = topics[i].Set(key, rate.Scaled(2, 1).Text()) // see Measure below
 			}

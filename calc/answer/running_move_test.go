@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // listings returns the output of kafka-topics.sh and of kafka-log-dirs.sh.
@@ -144,7 +144,7 @@ func TestGuardsABrokerThatIsStillBeingEmptiedIsNotCalledEmpty(t *testing.T) {
 func TestAScanSaysWhatARunningMoveDoesToAFullDisk(t *testing.T) {
 	t.Parallel()
 	// A partition of 400 GB moves from broker 101 to 102. Each also keeps other data.
-	scan := func(source, target calc.Bytes, q answer.Scan) string {
+	scan := func(source, target units.Bytes, q answer.Scan) string {
 		c := idleCluster(2, 1, 1)
 		c.addKept("orders", terabyte/10*4, []int32{101})
 		c.addKept("left", source, []int32{101})

@@ -14,11 +14,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -133,7 +133,7 @@ func TestARunningClusterHasOneDeadline(t *testing.T) {
 			assert.True(t, isBreach(t, check))
 
 			course := courseOf(t, disks)
-			assert.InDelta(t, days, int(course.FullAt/calc.Day), 2)
+			assert.InDelta(t, days, int(course.FullAt/units.Day), 2)
 			if c.gigabytes < 1000 {
 				assert.InEpsilon(t, c.gigabytes*1e9, float64(course.Threshold), 0.001)
 			}

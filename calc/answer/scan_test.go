@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func scanExample(t *testing.T, q answer.Scan, settings ...calc.Pair) (*answer.ScanResult, error) {
+func scanExample(t *testing.T, q answer.Scan, settings ...core.Pair) (*answer.ScanResult, error) {
 	t.Helper()
 	data, err := os.ReadFile("../../docs/examples/snapshot.json")
 	require.NoError(t, err)
@@ -37,7 +38,7 @@ func logDir(t *testing.T, r *answer.ScanResult, name string) answer.ScanLogDir {
 
 func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 	t.Parallel()
-	free, err := scanExample(t, answer.Scan{Free: 200 * calc.GiB})
+	free, err := scanExample(t, answer.Scan{Free: 200 * units.GiB})
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(free.Free), 3)
 	for _, o := range free.Free {
@@ -56,7 +57,7 @@ func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 
 func TestWhatIfNamesItsLossAndTheGroupsBehind(t *testing.T) {
 	t.Parallel()
-	for setting, loss := range map[calc.Pair]string{
+	for setting, loss := range map[core.Pair]string{
 		{Key: "orders:retention.ms", Value: "86400000"}:       "older than 1 d (at most 90 % of its records). Not yet read by group warehouse",
 		{Key: "orders:retention.bytes", Value: "10737418240"}: "the newest 10 GiB of each partition of orders (at most 96 % of it, and nothing from the last 6 h). Not yet read by group warehouse",
 	} {
@@ -70,7 +71,7 @@ func TestMemoDoesNotChangeAnAnswer(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	memo := &answer.ScanMemo{}
-	for _, p := range []calc.Pair{
+	for _, p := range []core.Pair{
 		{Key: "disk", Value: "5TiB"}, {Key: "orders:retention.ms", Value: "3d"}, {Key: "orders:topic.produce", Value: "9MB/s"}, {Key: "customers:record.keys", Value: "1000"},
 		{Key: "horizon", Value: "9d"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "orders-3@2:move", Value: "2:/data/b"},
 	} {
@@ -88,11 +89,11 @@ func TestWhatIfForOneLogDirectory(t *testing.T) {
 	t.Parallel()
 	before, err := scanExample(t, answer.Scan{})
 	require.NoError(t, err)
-	after, err := scanExample(t, answer.Scan{}, calc.Pair{Key: "1:/data/a:disk", Value: "8TiB"})
+	after, err := scanExample(t, answer.Scan{}, core.Pair{Key: "1:/data/a:disk", Value: "8TiB"})
 	require.NoError(t, err)
 	assert.Equal(t, []string{"1:/data/a:disk=8TiB"}, after.WhatIf)
 	grown := logDir(t, after, "/data/a on broker 1")
-	assert.Equal(t, 8*calc.TiB, *grown.Capacity)
+	assert.Equal(t, 8*units.TiB, *grown.Capacity)
 	assert.Equal(t, logDir(t, before, grown.Name).VolumeUsed, grown.VolumeUsed, "with its other data")
 	assert.InEpsilon(t, int64(*before.LogDirs[0].FullIn.Earliest), int64(*after.LogDirs[0].FullIn.Earliest), 0.005)
 	assert.InEpsilon(t, int64(*before.LogDirs[0].FullIn.Latest), int64(*after.LogDirs[0].FullIn.Latest), 0.005)
@@ -101,14 +102,14 @@ func TestWhatIfForOneLogDirectory(t *testing.T) {
 		"7:/data/a:disk": {"8TiB", "no such log directory"}, "1:/data/a:disk": {"8", "with a unit"},
 		"orders-3@2:move": {"1:/data/b", "cannot move there"}, "orders-9@2:move": {"2:/data/b", "no such replica"},
 	} {
-		_, err := scanExample(t, answer.Scan{}, calc.Pair{Key: key, Value: c[0]})
+		_, err := scanExample(t, answer.Scan{}, core.Pair{Key: key, Value: c[0]})
 		assert.ErrorContains(t, err, c[1])
 	}
 }
 
 func TestWhatIfHasNoCommandThatDeletesState(t *testing.T) {
 	t.Parallel()
-	r, err := scanExample(t, answer.Scan{}, calc.Pair{Key: "customers:cleanup.policy", Value: "delete"}, calc.Pair{Key: "orders:retention.ms", Value: "14d"})
+	r, err := scanExample(t, answer.Scan{}, core.Pair{Key: "customers:cleanup.policy", Value: "delete"}, core.Pair{Key: "orders:retention.ms", Value: "14d"})
 	require.NoError(t, err)
 	changes := answer.ScanChanges(r, true)
 	require.Len(t, changes, 2)

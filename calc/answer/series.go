@@ -3,7 +3,7 @@ package answer
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -32,4 +32,4 @@ func aboutSeries(s *scenario.Scenario) (entries []brief.Entry) {
 	return append(entries, continuation)
 }
 
-func isScopeAssumption(a calc.Assumption) bool { return a.Key == cluster.SeriesScopeFlag }
+func isScopeAssumption(a core.Assumption) bool { return a.Key == cluster.SeriesScopeFlag }

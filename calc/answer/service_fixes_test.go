@@ -8,12 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -111,7 +112,7 @@ func TestALimitOnRecordsListsTheAssumedRecordSize(t *testing.T) {
 	t.Parallel()
 	for settings, listed := range map[string]bool{"topic.produce=2MB/s": true, "topic.produce=2MB/s record.value=4kB": false, "topic.produce=2MB/s plan=premium": false} {
 		assumed := checkAt(t, "event-hubs", settings).Assumed
-		assert.Equal(t, listed, slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == "record.value" }), settings)
+		assert.Equal(t, listed, slices.ContainsFunc(assumed, func(a core.Assumption) bool { return a.Key == "record.value" }), settings)
 	}
 }
 
@@ -120,7 +121,7 @@ func TestInternalTopicsUseTheDisksOfAService(t *testing.T) {
 	const header, orders = "topic,partitions,replicas,retention,throughput,size,cleanup.policy", "orders,12,3,1d,2MB/s,,delete"
 	for _, c := range []struct {
 		service, settings, internal string
-		adds                        calc.Bytes
+		adds                        units.Bytes
 	}{
 		{"msk", "brokers=3 disk=1TB", "__consumer_offsets,50,3,,,2.7TB,compact", 900e9},
 		{"aiven", "brokers=3 disk=1TB", "__transaction_state,50,3,,,600GB,compact", 200e9},
@@ -176,5 +177,5 @@ func TestALocalRetentionMayBeBelowTheMinimumOfAService(t *testing.T) {
 	in := answer.Input{Service: "msk", Settings: pairs("remote.storage.enable=true retention.ms=5d topic.produce=1MB/s partitions=3 brokers=3 disk=200GB max.disk.usage=80%")}
 	r := ask(t, answer.Load(in), answer.Size{For: sizing.Retention}).Detail.(*sizing.Result)
 	require.True(t, r.Fits, r.Sentence)
-	assert.InEpsilon(t, float64(44*calc.Hour), float64(*r.RetentionMs), 0.02)
+	assert.InEpsilon(t, float64(44*units.Hour), float64(*r.RetentionMs), 0.02)
 }

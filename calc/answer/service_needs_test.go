@@ -9,9 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func askOnService(t *testing.T, service, settings string, q answer.Question) *answer.Answer {
@@ -127,7 +128,7 @@ func TestTheDefaultsOfAServiceFollowItsBrokers(t *testing.T) {
 		_, r := sizeOnService(t, "msk", "topic.produce=1MB/s retention.ms=3d partitions=4 brokers="+brokers)
 		assert.Equal(t, replicas, r.Topics[0].Replication)
 	}
-	for brokers, disk := range map[string]calc.Bytes{"3": 400 * calc.GiB, "6": 200 * calc.GiB} { // 100 GiB for each vCPU of the cluster
+	for brokers, disk := range map[string]units.Bytes{"3": 400 * units.GiB, "6": 200 * units.GiB} { // 100 GiB for each vCPU of the cluster
 		_, r := sizeOnService(t, "gcp", "cleanup.policy=compact record.keys=1000 topic.produce=100kB/s vcpus=12 brokers="+brokers)
 		assert.Equal(t, disk, *r.DiskBytes)
 	}
@@ -138,7 +139,7 @@ func TestTheDiskOfAnInstanceIsTheOneThatItsCheckProposes(t *testing.T) {
 	for _, topic := range []string{"retention.ms=72h partitions=12", "retention.ms=10d partitions=1"} { // three copies count, or one
 		topic += " topic.produce=2MB/s"
 		_, r := sizeOnService(t, "apsaramq", topic)
-		proposed, err := calc.ParseBytes(strings.TrimPrefix(shownFixes(checkAt(t, "apsaramq", topic+" disk=900GB"))[0], "disk="))
+		proposed, err := units.ParseBytes(strings.TrimPrefix(shownFixes(checkAt(t, "apsaramq", topic+" disk=900GB"))[0], "disk="))
 		require.NoError(t, err)
 		assert.InEpsilon(t, int64(proposed), int64(*r.StorageBytes), 0.004, topic)
 	}
@@ -161,7 +162,7 @@ func TestWhatTheCheckOfAServiceMustNotAccept(t *testing.T) {
 func TestAStepThatBlocksDeletionFillsAnInstance(t *testing.T) {
 	t.Parallel()
 	const topic = "topic.produce=1MB/s partitions=3 retention.ms=1d disk=1TB horizon=20d"
-	blocked := append(pairs(topic), calc.Pair{Key: "steps", Value: "3d hold-high-watermark"})
+	blocked := append(pairs(topic), core.Pair{Key: "steps", Value: "3d hold-high-watermark"})
 	assert.Equal(t, answer.Fails, ask(t, answer.Load(answer.Input{Settings: blocked}), answer.Service{ID: "apsaramq"}).Status)
 	assert.Equal(t, answer.OK, checkAt(t, "apsaramq", topic).Status)
 }

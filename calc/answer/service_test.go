@@ -9,13 +9,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -119,16 +120,16 @@ func TestCheckAcceptsTheRecommendedSize(t *testing.T) {
 			settings := pairs(plan + " retention.ms=2d replication.factor=3 " + topic)
 			sized := ask(t, answer.Load(answer.Input{Service: service.ID, Settings: settings}), answer.Size{})
 			r := sized.Detail.(*sizing.Result)
-			settings = slices.DeleteFunc(settings, func(p calc.Pair) bool { return p.Key == "max.disk.usage" })
+			settings = slices.DeleteFunc(settings, func(p core.Pair) bool { return p.Key == "max.disk.usage" })
 			if r.StorageBytes != nil {
-				settings = append(settings, calc.Pair{Key: r.StorageKey, Value: r.StorageBytes.Text()})
+				settings = append(settings, core.Pair{Key: r.StorageKey, Value: r.StorageBytes.Text()})
 			} else if r.DiskBytes != nil {
-				settings = append(settings, calc.Pair{Key: "disk", Value: r.DiskBytes.Text()})
+				settings = append(settings, core.Pair{Key: "disk", Value: r.DiskBytes.Text()})
 			}
 			s := answer.Load(answer.Input{Service: service.ID, Settings: settings})
 			for _, needed := range r.Fixes {
 				if r.Fits { // the answer holds with these settings, such as more units
-					s = s.With(nil, calc.Pair{Key: needed.Key, Value: needed.Value})
+					s = s.With(nil, core.Pair{Key: needed.Key, Value: needed.Value})
 				}
 			}
 			checked := ask(t, s, answer.Service{ID: service.ID})
@@ -163,12 +164,12 @@ func TestServiceOfFilesSuppliesDefaults(t *testing.T) {
 		explicit := pairs("partitions=3 produce=100kB/s brokers=3")
 		for _, key := range []string{"replication.factor", "retention.ms", "retention.bytes", "segment.bytes", "segment.ms",
 			"log.retention.check.interval.ms", "log.initial.task.delay.ms"} {
-			explicit = append(explicit, calc.Pair{Key: key, Value: defaults.Get(key)})
+			explicit = append(explicit, core.Pair{Key: key, Value: defaults.Get(key)})
 		}
 		named := answer.Load(answer.Input{Read: read, Settings: pairs("produce=100kB/s brokers=3")})
 		plain := answer.Load(answer.Input{Settings: explicit})
 		own := request.Limits().Overhead // a solved disk has it in its headroom
-		for q, more := range map[answer.Question]calc.Bytes{answer.Partition{}: own, answer.Cluster{}: own, answer.Size{For: "disk"}: 0} {
+		for q, more := range map[answer.Question]units.Bytes{answer.Partition{}: own, answer.Cluster{}: own, answer.Size{For: "disk"}: 0} {
 			assert.Equal(t, ask(t, plain, q).Fullest.Peak+more, ask(t, named, q).Fullest.Peak, "%T", q)
 		}
 	})
@@ -244,7 +245,7 @@ func TestMetadataCheckHasTheDefaultsOfTheService(t *testing.T) {
 		Files: []inventory.Source{{Name: "main.tf", Data: []byte(topic)}}, Read: formats.ReadFiles,
 		Settings: pairs("remote.storage.enable=true produce=10kB/s"),
 	})
-	assert.Contains(t, ask(t, s, answer.Metadata{}).Assumed, calc.Assumption{Key: "segment.bytes", Value: "128MiB", Why: "This is the default of Amazon MSK."})
+	assert.Contains(t, ask(t, s, answer.Metadata{}).Assumed, core.Assumption{Key: "segment.bytes", Value: "128MiB", Why: "This is the default of Amazon MSK."})
 }
 
 func TestServiceBlamesALostBrokerOnlyIfThatFillsTheDisk(t *testing.T) {

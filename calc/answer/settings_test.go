@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -58,7 +58,7 @@ func TestTotalThroughputOfOneTopicIsItsOwn(t *testing.T) {
 // A setting for all topics would not replace the topic's own.
 func TestFixNamesTheOnlyTopicIfItsSettingsDo(t *testing.T) {
 	t.Parallel()
-	s := answer.Load(answer.Input{Topics: []string{"a"}, Settings: []calc.Pair{
+	s := answer.Load(answer.Input{Topics: []string{"a"}, Settings: []core.Pair{
 		{Key: "a:topic.produce", Value: "1MB/s"}, {Key: "a:retention.ms", Value: "7d"}, {Key: "a:partitions", Value: "1"}, {Key: "disk", Value: "300GB"},
 	}})
 	fixes := ask(t, s, answer.Cluster{}).Brief().Fixes

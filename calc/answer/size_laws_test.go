@@ -14,10 +14,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var sizeTargets = []sizing.Target{sizing.Disk, sizing.Brokers, sizing.Retention, "retention.bytes", "throughput", ""}
@@ -189,7 +189,7 @@ func factorValue(t *testing.T, text string) (sum float64) {
 		value, err := strconv.ParseFloat(strings.ReplaceAll(m[1], " ", ""), 64)
 		require.NoError(t, err, text)
 		value *= map[string]float64{"": 1, "million": 1e6, "billion": 1e9}[m[2]]
-		if unit, err := calc.ParseBytes("1" + m[3]); err == nil && strings.HasSuffix(m[3], "B") {
+		if unit, err := units.ParseBytes("1" + m[3]); err == nil && strings.HasSuffix(m[3], "B") {
 			value *= float64(unit)
 		} else if seconds, isTime := secondsIn[m[3]]; isTime {
 			value *= seconds

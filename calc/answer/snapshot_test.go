@@ -10,11 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const steadySnapshot = "../internal/model/snapshot/testdata/steady.json"
@@ -34,7 +35,7 @@ func sourcesOf(t testing.TB, patterns ...string) (all []inventory.Source) {
 }
 
 func TestEveryQuestionReadsASnapshot(t *testing.T) {
-	in := answer.Input{Files: sourcesOf(t, steadySnapshot), Settings: []calc.Pair{{Key: "horizon", Value: "1h"}}}
+	in := answer.Input{Files: sourcesOf(t, steadySnapshot), Settings: []core.Pair{{Key: "horizon", Value: "1h"}}}
 	for _, q := range []answer.Question{answer.Size{}, answer.Cluster{}, answer.Metadata{}, answer.Service{ID: "amazon-msk"}} {
 		_, err := answer.Ask(t.Context(), answer.Load(in), q)
 		assert.NoError(t, err, "%T", q)
@@ -71,9 +72,9 @@ func TestTopicOfASnapshot(t *testing.T) {
 		require.NoError(t, json.Unmarshal(data, inv))
 		return inv
 	}
-	topicOf := func(name string, settings ...calc.Pair) calc.Input {
+	topicOf := func(name string, settings ...core.Pair) core.Input {
 		in := answer.Input{Files: sourcesOf(t, steadySnapshot), Read: throughJSON, Topic: name, Settings: settings}
-		in.Settings = append(in.Settings, calc.Pair{Key: "horizon", Value: "10min"})
+		in.Settings = append(in.Settings, core.Pair{Key: "horizon", Value: "10min"})
 		topic, err := answer.Load(in).Topic(t.Context())
 		require.NoError(t, err)
 		return topic.Input
@@ -86,11 +87,11 @@ func TestTopicOfASnapshot(t *testing.T) {
 		assert.Equal(t, want, skewed.Get(key), key)
 	}
 	assert.Contains(t, skewed.Get("skew"), "weights 54 10 268")
-	assert.Equal(t, "even", topicOf("skewed", calc.Pair{Key: "partitions", Value: "12"}).Get("skew"))
+	assert.Equal(t, "even", topicOf("skewed", core.Pair{Key: "partitions", Value: "12"}).Get("skew"))
 	assert.Equal(t, "even", topicOf("steady-keyed").Get("skew"))
 	assert.True(t, topicOf("future-clock").IsSet("timestamp.shift"))
 
-	keys, err := calc.ParseBytes(topicOf("compacted").Get("record.keys"))
+	keys, err := units.ParseBytes(topicOf("compacted").Get("record.keys"))
 	require.NoError(t, err)
 	assert.InDelta(t, 3700, int64(keys), 700, "the producer has 3000 keys per partition")
 }
@@ -107,7 +108,7 @@ func TestListingsGiveRatesAndCapacity(t *testing.T) {
 	assert.InEpsilon(t, 155_000, inv.Rates[i].BytesPerSecond, 0.05)
 	require.Len(t, inv.LogDirs, 8)
 	for _, d := range inv.LogDirs {
-		assert.Equal(t, map[bool]calc.Bytes{true: 1e9}[d.Broker == 4], d.Total, "two directories share the volume of broker 4")
+		assert.Equal(t, map[bool]units.Bytes{true: 1e9}[d.Broker == 4], d.Total, "two directories share the volume of broker 4")
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 )
@@ -38,11 +38,11 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 }
 
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
-func (c change) shortest(q Size, a *Answer, solved []calc.Pair) []calc.Pair {
+func (c change) shortest(q Size, a *Answer, solved []core.Pair) []core.Pair {
 	factor := a.factor
 	hasOwnRates := c.after.in.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
 	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Document != nil {
 		return solved
 	}
-	return []calc.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}
+	return []core.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file handles measured topics that may still be growing. One condition stands for all of them, and today=steady-state confirms it.
@@ -25,7 +26,7 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 	const margin = 1000
 	isGrowing := s.Goals.Growth > 0 // they may be what grows
 	var negligible, steady, others []string
-	var most calc.Bytes
+	var most units.Bytes
 	for _, t := range cluster.UnknownRatesOf(o.Description).Small {
 		grown := intmath.Add(most, outcome.Times(cluster.SizeOf(t).Bytes+1, margin))
 		switch {
@@ -60,7 +61,7 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 
 // assumeSteady lists one assumption in place of the ages of the measured topics, unless the user has confirmed it or entered a growth.
 func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
-	isSteady := func(a calc.Assumption) bool { return a.Key == "oldest.record" || a.Key == cluster.SteadyToday.Key }
+	isSteady := func(a core.Assumption) bool { return a.Key == "oldest.record" || a.Key == cluster.SteadyToday.Key }
 	isAssumed := slices.ContainsFunc(d.Assumed, isSteady) || slices.ContainsFunc(d.Gaps, func(g gap.Gap) bool { return g.IfSteady })
 	d.Assumed = slices.DeleteFunc(slices.Clone(d.Assumed), isSteady)
 	if isAssumed && !s.Goals.SteadyToday && !d.UsesGrowth {
@@ -69,11 +70,11 @@ func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
 }
 
 // withoutSteadyUsage removes the assumption that disk.used has stopped growing, if disk.growth says otherwise.
-func withoutSteadyUsage(assumed []calc.Assumption, s *scenario.Scenario) []calc.Assumption {
+func withoutSteadyUsage(assumed []core.Assumption, s *scenario.Scenario) []core.Assumption {
 	if s.DiskUsed() == "" || s.Goals.Growth == 0 {
 		return assumed
 	}
-	return slices.DeleteFunc(slices.Clone(assumed), func(a calc.Assumption) bool { return a.Key == scenario.TodayKey })
+	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return a.Key == scenario.TodayKey })
 }
 
 // addYoungLog adds the second case of a measured size without an age, if a log that is still filling up can fill the disk. With asks,
@@ -90,11 +91,11 @@ func addYoungLog(d *brief.Draft, o scenario.Omissions, disk LogDir, asks bool) {
 	if age == 0 {
 		return
 	}
-	unit := calc.Minute
-	if age > 2*calc.Day {
-		unit = calc.Day
-	} else if age > 2*calc.Hour {
-		unit = calc.Hour
+	unit := units.Minute
+	if age > 2*units.Day {
+		unit = units.Day
+	} else if age > 2*units.Hour {
+		unit = units.Hour
 	}
 	g := gap.Gap{Missing: "the age of the oldest record", Next: gap.Set("", "oldest.record=AGE"), About: gap.Usage}
 	if len(o.Topics) > 1 && worst.Topic != cluster.DefaultTopic { // without the name, the age would be that of the others too

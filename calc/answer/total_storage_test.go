@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // threeFullBrokers stores 305 GB on each broker.
@@ -56,7 +56,7 @@ func TestOnlyAivenAndTencentDivideStorage(t *testing.T) {
 
 func TestStorageIsDividedByTheBrokersThatItWasTypedFor(t *testing.T) {
 	t.Parallel()
-	for change, disk := range map[string]calc.Bytes{"brokers=6": 200e9, "storage=1200GB": 400e9, "storage=1500GB brokers=6": 250e9, "disk=1TB": 1e12} {
+	for change, disk := range map[string]units.Bytes{"brokers=6": 200e9, "storage=1200GB": 400e9, "storage=1500GB brokers=6": 250e9, "disk=1TB": 1e12} {
 		a := compareOn(t, "aiven", "storage=600GB"+threeFullBrokers, change)
 		assert.Equal(t, disk, a.Fullest.Size, change)
 	}

@@ -9,11 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // questionsAboutDisks are the questions that judge the disks of a plan.
@@ -67,10 +68,10 @@ func TestTheMetadataOutlivesEveryTypedRetention(t *testing.T) {
 		line := fmt.Sprintf(rapid.SampledFrom([]string{"retention=%dd", "log.retention.ms=%dd"}).Draw(t, "key"), shared)
 		line += fmt.Sprintf(" audit:retention=%dd ", own) + rapid.SampledFrom([]string{"", "throughput=10kB/s", "audit:throughput=10kB/s"}).Draw(t, "load")
 		line += rapid.SampledFrom([]string{"", " remote.storage.enable=true"}).Draw(t, "tiering")
-		longest := calc.Millis(max(shared, own)) * calc.Day
+		longest := units.Millis(max(shared, own)) * units.Day
 		a := ask(t, load(line+" __remote_log_metadata:retention="+longest.Text()), answer.Metadata{})
 		assert.Equal(t, answer.Fails, a.Status, line)
-		assert.Greater(t, a.Detail.(*calc.MetadataFinding).Least.Advised, longest, line)
+		assert.Greater(t, a.Detail.(*core.MetadataFinding).Least.Advised, longest, line)
 	})
 }
 
@@ -137,7 +138,7 @@ func TestAColumnWithAKnownKeyIsAskedFor(t *testing.T) {
 		b := ask(t, s, answer.Cluster{AnswerOnly: true}).Brief()
 		require.Equal(t, answer.StatusUnknown, b.Status, c.header)
 		assert.Equal(t, key, b.Gaps[0].Setting)
-		assert.Equal(t, answer.StatusOK, ask(t, s.With(nil, calc.Pair{Key: key, Value: value}), answer.Cluster{AnswerOnly: true}).Brief().Status, c.header)
+		assert.Equal(t, answer.StatusOK, ask(t, s.With(nil, core.Pair{Key: key, Value: value}), answer.Cluster{AnswerOnly: true}).Brief().Status, c.header)
 	}
 	results := "topic,throughput,retention,partitions,replicas,Disk (GB),log.cleaner.enable\na,1MB/s,1d,3,3,260,true\nb,2MB/s,1d,3,3,520,true\n"
 	assert.Equal(t, answer.StatusOK, ask(t, load("brokers=3", results), answer.Size{AnswerOnly: true}).Brief().Status)

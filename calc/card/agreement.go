@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file compares an answer with the one that its link opens, for the CLI and for the page.
@@ -62,9 +63,9 @@ func figuresOf(a *answer.Answer) (all []int64) {
 		all = append(all, int64(a.Fullest.Peak), int64(a.Fullest.Size))
 	}
 	switch detail := a.Detail.(type) {
-	case *calc.Answer:
+	case *core.Answer:
 		all = append(all, int64(detail.Timeline.Peak().Log.Bytes), int64(detail.Timeline.Peak().Remote.Bytes), detail.Scenario.Partitions())
-	case *calc.MetadataFinding:
+	case *core.MetadataFinding:
 		if detail != nil {
 			all = append(all, int64(detail.From), int64(detail.Least.Time), int64(detail.Restart.Segments))
 		}
@@ -84,11 +85,11 @@ func solvedFigures(a *answer.Answer) (all []int64) {
 		return all
 	}
 	for _, p := range link.Pairs(plan.Solved).Without("disk") { // it may be that of a volume, and the fullest disk has it too
-		if size, err := calc.ParseBytes(p.Value); err == nil {
+		if size, err := units.ParseBytes(p.Value); err == nil {
 			all = append(all, int64(size))
-		} else if time, err := calc.ParseMillis(p.Value); err == nil {
+		} else if time, err := units.ParseMillis(p.Value); err == nil {
 			all = append(all, int64(time))
-		} else if rate, err := calc.ParseRate(p.Value); err == nil {
+		} else if rate, err := units.ParseRate(p.Value); err == nil {
 			all = append(all, rate.PerSecond())
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -21,6 +21,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // leadingKeys are listed first, because every answer depends on them.
@@ -45,7 +46,7 @@ func phrase(key, value string) string {
 		}
 		return fmt.Sprintf("%s brokers", value)
 	case metadataRetention:
-		if time, err := calc.ParseMillis(value); err == nil {
+		if time, err := units.ParseMillis(value); err == nil {
 			return fmt.Sprintf("metadata retention %s", report.RetentionText(time))
 		}
 	case "produce.growth":
@@ -57,20 +58,20 @@ func phrase(key, value string) string {
 		return fmt.Sprintf("replication factor %s", value)
 	}
 	// A bare number is in milliseconds or bytes, which its author may not have meant.
-	if row, synonym, ok := calc.SettingOf(key); ok && synonym == nil && (row.Kind == calc.KindDuration || row.Kind == calc.KindSize) {
-		if n, err := strconv.ParseInt(value, 10, 64); err == nil && n > 0 && row.Kind == calc.KindSize {
-			return key + "=" + value + " (" + report.SizeText(calc.Bytes(n)) + ")"
-		} else if err == nil && n > 0 && calc.Millis(n) != calc.Never {
-			return key + "=" + value + " (" + report.Span(calc.Millis(n)) + ")"
+	if row, synonym, ok := core.SettingOf(key); ok && synonym == nil && (row.Kind == core.KindDuration || row.Kind == core.KindSize) {
+		if n, err := strconv.ParseInt(value, 10, 64); err == nil && n > 0 && row.Kind == core.KindSize {
+			return key + "=" + value + " (" + report.SizeText(units.Bytes(n)) + ")"
+		} else if err == nil && n > 0 && units.Millis(n) != units.Never {
+			return key + "=" + value + " (" + report.Span(units.Millis(n)) + ")"
 		}
 	}
 	return answer.UsualNames(key + "=" + cmp.Or(value, "none"))
 }
 
-func phrases(pairs []calc.Pair) (all []string) {
-	rank := func(p calc.Pair) uint { return uint(slices.Index(leadingKeys, p.Key)) }
+func phrases(pairs []core.Pair) (all []string) {
+	rank := func(p core.Pair) uint { return uint(slices.Index(leadingKeys, p.Key)) }
 	pairs = slices.Clone(pairs)
-	stable.Sort(pairs, func(a, b calc.Pair) int { return cmp.Compare(rank(a), rank(b)) })
+	stable.Sort(pairs, func(a, b core.Pair) int { return cmp.Compare(rank(a), rank(b)) })
 	for _, p := range pairs {
 		if text := phrase(p.Key, p.Value); !slices.Contains(all, text) {
 			all = append(all, text)
@@ -84,11 +85,11 @@ func (b *builder) note(text string) { b.Note = plain(strings.TrimSpace(b.Note.St
 
 // omitAssumed removes assumptions from the caption.
 func (b *builder) omitAssumed(keys ...string) {
-	b.assumed = slices.DeleteFunc(b.assumed, func(a calc.Assumption) bool { return slices.Contains(keys, a.Key) })
+	b.assumed = slices.DeleteFunc(b.assumed, func(a core.Assumption) bool { return slices.Contains(keys, a.Key) })
 }
 
 // omitUndecisive removes the assumptions that decide nothing in a card about one partition.
-func (b *builder) omitUndecisive(a *calc.Answer) {
+func (b *builder) omitUndecisive(a *core.Answer) {
 	if !slices.ContainsFunc([]string{"topic.produce", "topic.size", "partitions", "disk", "brokers"}, a.Scenario.Input().IsSet) && b.options.Get("storage") == "" {
 		b.omitAssumed("partitions", "replication.factor", "copies", "edition")
 	}
@@ -101,12 +102,12 @@ func (b *builder) describeTopics() {
 		return
 	}
 	own, shared := link.SplitSettings(b.settings)
-	topics := []calc.Input{link.Input(b.settings)}
+	topics := []core.Input{link.Input(b.settings)}
 	for _, t := range others {
 		topics = append(topics, link.Input(slices.Concat(shared, t.Settings)))
 	}
 	total := textfmt.Count(len(topics), "topic", "topics")
-	if !slices.ContainsFunc(topics, func(in calc.Input) bool { return !in.IsSet("partitions") }) {
+	if !slices.ContainsFunc(topics, func(in core.Input) bool { return !in.IsSet("partitions") }) {
 		total = fit.Topics(unitsOf(b.settings), nil, topics...)
 	} else if rate, known := totalRate(topics); known {
 		total = fmt.Sprintf("%s with %s in total", total, rate.Text(unitsOf(b.settings)))
@@ -114,13 +115,13 @@ func (b *builder) describeTopics() {
 	b.inputs = append(b.inputs, total)
 	b.unlisted = append(b.unlisted, "produce", "topic.produce", "partitions", "topic.name", "topic.size")
 	for _, p := range own {
-		if slices.ContainsFunc(topics, func(in calc.Input) bool { return !isCurrent(in, p) }) {
+		if slices.ContainsFunc(topics, func(in core.Input) bool { return !isCurrent(in, p) }) {
 			b.unlisted = append(b.unlisted, p.Key)
 		}
 	}
 	for _, t := range append(others, link.FurtherTopic{Settings: own}) {
 		for _, p := range t.Settings {
-			row, _, _ := calc.SettingOf(p.Key)
+			row, _, _ := core.SettingOf(p.Key)
 			isCommon := own.Get(p.Key) != "" && !slices.Contains(b.unlisted, p.Key)
 			if !row.Own && !isCommon && p.Key != "partitions" && !slices.Contains(b.perTopic, p.Key) {
 				b.perTopic = append(b.perTopic, p.Key)
@@ -130,13 +131,13 @@ func (b *builder) describeTopics() {
 }
 
 // totalRate adds the throughputs of some topics. known is false unless each has one in bytes for the whole topic.
-func totalRate(topics []calc.Input) (total measured.PerDay, known bool) {
+func totalRate(topics []core.Input) (total measured.PerDay, known bool) {
 	for _, in := range topics {
-		rate, err := calc.ParseRate(in.Get("topic.produce"))
+		rate, err := units.ParseRate(in.Get("topic.produce"))
 		if err != nil || rate.Records() {
 			return 0, false
 		}
-		total = intmath.Add(total, measured.Over(calc.Bytes(rate.Amount()), rate.Per()))
+		total = intmath.Add(total, measured.Over(units.Bytes(rate.Amount()), rate.Per()))
 	}
 	return total, true
 }
@@ -154,7 +155,7 @@ func unitsOf(settings link.Pairs) format.Units {
 func (b *builder) caption() {
 	given := b.settings
 	if b.files != nil && b.showsCluster() || b.given != nil && b.given.listsArguments {
-		given = slices.DeleteFunc(applied(b.files.Settings, b.changes), func(p calc.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
+		given = slices.DeleteFunc(applied(b.files.Settings, b.changes), func(p core.Pair) bool { return b.shownOptions.Get(p.Key) != "" })
 		b.hasOthers = false // an argument may be for all topics
 		for _, f := range b.files.Files {
 			name := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:] // the directory differs between machines
@@ -183,7 +184,7 @@ func (b *builder) caption() {
 	if b.answer.Brief().IfSteady || b.options.Get(scenario.TodayOption) != "" { // the headline says that, or the author has confirmed it
 		b.omitAssumed("oldest.record", scenario.TodayKey)
 	}
-	var assumed []calc.Pair
+	var assumed []core.Pair
 	for _, a := range b.assumed {
 		if a.Key == "oldest.record" && b.showsAllTopics() { // each topic has another age
 			a = cluster.SteadyToday
@@ -192,7 +193,7 @@ func (b *builder) caption() {
 			a.Key, a.Value = "record.keys.distribution", "unique"
 		}
 		if a.Key != "topic.produce" || a.Value != "" { // the size limits may take its place
-			assumed = append(assumed, calc.Pair{Key: a.Key, Value: a.Value})
+			assumed = append(assumed, core.Pair{Key: a.Key, Value: a.Value})
 		}
 	}
 	if len(assumed) > 0 {

@@ -5,13 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes [Source.Changes] into a link, so that the card's link opens what its picture shows.
@@ -19,7 +20,7 @@ import (
 // changed returns a link after some changes.
 func (b *builder) changed(today link.State, changes link.Pairs) (link.State, error) {
 	settings := today.Pairs()
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		if typed, given := today.Settings.Given(row.Key); given && typed != "" { // even a default overrides the brokers' value
 			settings = settings.With(row.Key, typed)
 		}
@@ -46,7 +47,7 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 	for _, p := range changes {
 		switch topic, key, scoped := names.CutTopic(p.Key); {
 		case scoped && !slices.Contains(topicNames, topic):
-			return after, fmt.Errorf("unknown topic %.60q; use %s", topic, textfmt.Clip(calc.Printable(textfmt.Or(topicNames)), 200))
+			return after, fmt.Errorf("unknown topic %.60q; use %s", topic, textfmt.Clip(core.Printable(textfmt.Or(topicNames)), 200))
 		case scoped && !link.IsTopicSetting(key):
 			return after, fmt.Errorf("%.60q applies to all topics; remove the topic's name", key)
 		}
@@ -58,7 +59,7 @@ func (b *builder) changed(today link.State, changes link.Pairs) (link.State, err
 func changesFor(topic string, changes link.Pairs, unnamed bool) (own link.Pairs) {
 	for _, p := range changes {
 		if key, named := strings.CutPrefix(p.Key, topic+":"); named || unnamed && !names.HasTopic(key) {
-			own = append(own, calc.Pair{Key: key, Value: p.Value})
+			own = append(own, core.Pair{Key: key, Value: p.Value})
 		}
 	}
 	return own
@@ -71,7 +72,7 @@ func applied(settings, changes link.Pairs) link.Pairs {
 	return slices.DeleteFunc(slices.Clone(link.Override(settings, changes)), isUnset)
 }
 
-func isUnset(p calc.Pair) bool { return p.Value == "" }
+func isUnset(p core.Pair) bool { return p.Value == "" }
 
 var sizeKeys = []string{"topic.size", "partition.size"}
 
@@ -87,11 +88,11 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 		return own
 	}
 	before, after := today.Input, link.Input(applied(settings, changes))
-	changes = slices.DeleteFunc(changes.Without("brokers", "disk", "horizon", "topic.name"), func(p calc.Pair) bool {
+	changes = slices.DeleteFunc(changes.Without("brokers", "disk", "horizon", "topic.name"), func(p core.Pair) bool {
 		return isCurrent(before, p)
 	})
-	was, wasErr := calc.NewScenario(before)
-	now, nowErr := calc.NewScenario(after)
+	was, wasErr := core.NewScenario(before)
+	now, nowErr := core.NewScenario(after)
 	if len(changes) == 0 || wasErr != nil || nowErr != nil {
 		return own
 	}
@@ -113,21 +114,21 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 }
 
 // isCurrent reports whether an input already has a value, in any notation.
-func isCurrent(in calc.Input, p calc.Pair) bool {
+func isCurrent(in core.Input, p core.Pair) bool {
 	was, known := in.KafkaValue(p.Key)
 	now, _ := link.Input(link.Pairs{p}).KafkaValue(p.Key)
 	return known && was == now || in.IsSet(p.Key) && in.Get(p.Key) == p.Value
 }
 
 // rateText writes a throughput with at least four digits, in the units of a topic's settings, which select those of the answer.
-func rateText(rate calc.Rate, settings link.Pairs) string {
-	step, units := int64(1000), []string{"B", "kB", "MB", "GB"} //text:no
+func rateText(rate units.Rate, settings link.Pairs) string {
+	step, sizeUnits := int64(1000), []string{"B", "kB", "MB", "GB"} //text:no
 	if unitsOf(settings) == format.Binary {
-		step, units = 1024, []string{"B", "KiB", "MiB", "GiB"} //text:no
+		step, sizeUnits = 1024, []string{"B", "KiB", "MiB", "GiB"} //text:no
 	}
-	daily := rate.Scaled(int64(calc.Day/calc.Second), 1).PerSecond()
-	for ; daily >= 1000*step && len(units) > 1; units = units[1:] {
+	daily := rate.Scaled(int64(units.Day/units.Second), 1).PerSecond()
+	for ; daily >= 1000*step && len(sizeUnits) > 1; sizeUnits = sizeUnits[1:] {
 		daily = (daily + step/2) / step
 	}
-	return fmt.Sprintf("%d%s/d", daily, units[0]) //text:no
+	return fmt.Sprintf("%d%s/d", daily, sizeUnits[0]) //text:no
 }

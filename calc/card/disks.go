@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
@@ -21,6 +21,7 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Disks is the drawing of the [Sizing], [Cluster] and [Service] cards in one case, for a page that includes [chart.CSS].
@@ -119,7 +120,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	} else if deciding.Change == nil && fillsFromEmpty(a, deciding) {
 		b.note("Times count from empty disks.")
 	}
-	b.assumed = slices.DeleteFunc(b.assumed, func(a calc.Assumption) bool { // the drawing has no lost broker and no racks
+	b.assumed = slices.DeleteFunc(b.assumed, func(a core.Assumption) bool { // the drawing has no lost broker and no racks
 		return a.Key == link.Survive && a.Value == "none" || a.Key == link.Racks && a.Value == "1"
 	})
 	return deciding
@@ -137,19 +138,19 @@ func alarmOf(a *answer.Answer, drawn answer.PlanCase) (none answer.Bar) {
 }
 
 // timeOfGrowth returns the time for which a case counts a growth that goes on afterwards, or 0.
-func (b *builder) timeOfGrowth(c answer.PlanCase) calc.Millis {
+func (b *builder) timeOfGrowth(c answer.PlanCase) units.Millis {
 	grows := func(settings link.Pairs) bool {
 		return strings.ContainsAny(settings.Get("produce.growth"), "123456789")
 	}
 	goesOn := grows(b.settings) || slices.ContainsFunc(link.FurtherTopics(b.options), func(t link.FurtherTopic) bool { return grows(t.Settings) })
 	if c.Change != nil {
 		course := usage.CourseOf(c.Change)
-		goesOn = goesOn || course.IsObserved && course.SettlesAt == calc.Never
+		goesOn = goesOn || course.IsObserved && course.SettlesAt == units.Never
 	}
 	if !goesOn {
 		return 0
 	}
-	return c.Span * calc.Millis(len(c.Course)) / calc.Hour * calc.Hour
+	return c.Span * units.Millis(len(c.Course)) / units.Hour * units.Hour
 }
 
 // describeCounts captions a drawing of replica counts. If the headline says where new replicas go, that needs no throughput, and so
@@ -172,7 +173,7 @@ func (b *builder) describeCounts(r *cluster.Result) {
 	if n := len(cluster.NewReplicasOf(r).Assumed); n > 0 {
 		b.note(fmt.Sprintf("Assumes %d partitions of internal topics.", n*usage.InternalPartitions))
 	}
-	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool {
+	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a core.Assumption) bool {
 		return !slices.Contains([]string{"brokers", "partitions", "replication.factor"}, a.Key)
 	})
 	b.version = 0
@@ -184,7 +185,7 @@ func fillsFromEmpty(a *answer.Answer, drawn answer.PlanCase) bool {
 		return true
 	}
 	r, isCluster := a.Detail.(*cluster.Result)
-	hasData := func(measured calc.Bytes) bool { return measured > 0 }
+	hasData := func(measured units.Bytes) bool { return measured > 0 }
 	return isCluster && r.Full() && !slices.ContainsFunc(cluster.MeasuredByDir(r), hasData)
 }
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -14,7 +14,7 @@ import (
 // This file handles scenarios without a throughput. Their simulation is only an example, so no card may predict from it.
 
 // drawn returns the answer that a chart is drawn from. An example has no disk, because its line would predict a full disk.
-func drawn(a *calc.Answer) *calc.Answer {
+func drawn(a *core.Answer) *core.Answer {
 	if a.Scenario.Input().HasThroughput() {
 		return a
 	}
@@ -24,7 +24,7 @@ func drawn(a *calc.Answer) *calc.Answer {
 }
 
 // labelExample starts the legend with the throughput of an example.
-func (b *builder) labelExample(a *calc.Answer) {
+func (b *builder) labelExample(a *core.Answer) {
 	if s := a.Scenario; !s.Input().HasThroughput() {
 		b.Legend = slices.Insert(b.Legend, 0, chart.LegendItem{Label: fmt.Sprintf("Example at %s per partition", s.TopicRate().Scaled(1, s.Partitions()))})
 	}
@@ -41,7 +41,7 @@ func (b *builder) sizePerThroughput() error {
 	if err != nil {
 		return err
 	}
-	a := asked.Detail.(*calc.Answer)
+	a := asked.Detail.(*core.Answer)
 	b.record(a)
 	sized, err := b.ask(topic, answer.Cluster{})
 	if err != nil {
@@ -51,7 +51,7 @@ func (b *builder) sizePerThroughput() error {
 	b.assumed = nil
 	for _, key := range []string{"retention.ms", "replication.factor"} {
 		if !link.Input(b.settings).IsSet(key) {
-			b.assumed = append(b.assumed, calc.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})
+			b.assumed = append(b.assumed, core.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})
 		}
 	}
 	return nil

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -23,7 +23,7 @@ func TestTheFieldOfAFactorAcceptsARate(t *testing.T) {
 	require.NoError(t, err)
 	state, _ := link.Parse(fragment)
 	for _, value := range []string{"30MB/s", "2x"} {
-		typed := calc.Pair{Key: "throughput", Value: value}
+		typed := core.Pair{Key: "throughput", Value: value}
 		want, err := compare(answer.Load(today).With(nil, typed), answer.Load(today))
 		require.NoError(t, err)
 		edited, err := card.New(card.Source{State: state.With(fields.Option, "throughput"), Changes: link.Pairs{typed}})

@@ -8,8 +8,8 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Field is an input of an interactive card.
@@ -130,7 +131,7 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 	var errs []error
 	for _, edit := range edits {
 		f, err := fields.Read(edit)
-		if problem, ok := errors.AsType[*calc.FieldError](err); ok {
+		if problem, ok := errors.AsType[*units.FieldError](err); ok {
 			err = errors.New(report.ProblemText(problem))
 		}
 		f.IsChange = fields.IsChange(authored, b.fieldList, f.Key)
@@ -188,7 +189,7 @@ func (b *builder) sufficientValue(f fields.Field) string {
 		return ""
 	}
 	steps := fields.Steps(f)
-	if checked, _ := b.answer.Detail.(*calc.MetadataFinding); checked != nil { // the command's advice has a margin
+	if checked, _ := b.answer.Detail.(*core.MetadataFinding); checked != nil { // the command's advice has a margin
 		steps = []string{checked.Least.Advised.Text()}
 	}
 	i := firstThat(len(steps), func(i int) bool { return !lacksRoom(b.verdictWith(f, steps[i])) })

@@ -7,12 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Figure is one card for each value of a setting. Their drawings share one scale, and web/card.js adds buttons that swap them.
@@ -70,7 +71,7 @@ func figureOf(key string, values []string, build func(i int) (*builder, error)) 
 func shareScale(builders []*builder) {
 	var rows []*logview.Row
 	var disks []*diskview.Picture
-	var largest calc.Bytes
+	var largest units.Bytes
 	for _, b := range builders {
 		if b.row != nil {
 			rows = append(rows, b.row)
@@ -119,7 +120,7 @@ func (f *Figure) label(code func(key string) string) string {
 		return "Settings"
 	}
 	field := fields.Named(f.key)
-	if row, _, known := calc.SettingOf(field.Key); known && field.Topic != "" { // TOPIC:KEY is no name that readers know from Kafka
+	if row, _, known := core.SettingOf(field.Key); known && field.Topic != "" { // TOPIC:KEY is no name that readers know from Kafka
 		return escapeMarkdown(fmt.Sprintf("%s (%s)", row.Label, oneLine(textfmt.Clip(field.Topic, 40))))
 	}
 	return code(oneLine(f.key))

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/inventory"
@@ -37,7 +37,7 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread", scenario.TodayOption),
 		options.Only("volumes").With(scenario.TodayKey, options.Get(scenario.TodayOption)))
 	inLink := scenario.Input{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
-	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool {
+	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool {
 		return b.View == Metadata && isOfMetadata(p)
 	})
 	if in.Service != "" {
@@ -61,7 +61,7 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 }
 
 // nameTopic makes the topic settings among some settings apply to one topic.
-func nameTopic(settings []calc.Pair, topic string) {
+func nameTopic(settings []core.Pair, topic string) {
 	for i, p := range settings {
 		if link.IsTopicSetting(p.Key) {
 			settings[i].Key = topic + ":" + p.Key
@@ -69,7 +69,7 @@ func nameTopic(settings []calc.Pair, topic string) {
 	}
 }
 
-func isOfMetadata(p calc.Pair) bool { return strings.HasPrefix(p.Key, calc.MetadataTopicName+":") }
+func isOfMetadata(p core.Pair) bool { return strings.HasPrefix(p.Key, core.MetadataTopicName+":") }
 
 // stateOf returns a link with the selected topic as its main one. The options of typed override it.
 func (b *builder) stateOf(l scenario.Link, typed link.State) (state link.State) {

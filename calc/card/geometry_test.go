@@ -13,12 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const rowWidth = 1200
@@ -34,13 +35,13 @@ func play(t require.TestingT, fragment, changes string) *card.Player {
 	tried := today.With(nil, scoped...)
 	a, err := answer.Ask(ctx, today, answer.Compare{With: tried})
 	require.NoError(t, err)
-	both := a.Detail.([2]*calc.Answer)
+	both := a.Detail.([2]*core.Answer)
 	p := card.NewPlayer(ctx, today, both[0], "")
 	p.Compare(card.NewPlayer(ctx, tried, both[1], ""))
 	return p
 }
 
-func frameAt(p *card.Player, at calc.Millis) card.Frame {
+func frameAt(p *card.Player, at units.Millis) card.Frame {
 	return p.Frame(card.Cue{At: at, Widths: []int{rowWidth}})
 }
 
@@ -49,7 +50,7 @@ type geometry struct {
 	hasLine      bool
 	line, oldest float64
 	amber        [2]float64
-	ticks        map[calc.Millis]float64
+	ticks        map[units.Millis]float64
 	text         string
 }
 
@@ -66,7 +67,7 @@ func ascii(text string) string {
 }
 
 func measure(t require.TestingT, svg string) geometry {
-	g := geometry{amber: [2]float64{rowWidth, 0}, ticks: map[calc.Millis]float64{}, text: ascii(tag.ReplaceAllString(strings.ReplaceAll(svg, "</text>", "\n"), ""))}
+	g := geometry{amber: [2]float64{rowWidth, 0}, ticks: map[units.Millis]float64{}, text: ascii(tag.ReplaceAllString(strings.ReplaceAll(svg, "</text>", "\n"), ""))}
 	labels := ageLabel.FindAllStringSubmatch(ascii(svg), -1)
 	for _, path := range shape.FindAllStringSubmatch(svg, -1) {
 		var xs []float64
@@ -82,7 +83,7 @@ func measure(t require.TestingT, svg string) geometry {
 		case strings.HasSuffix(class, "only-edge"):
 			g.oldest = max(g.oldest, slices.Max(xs))
 		case class == "axis" && len(labels) > 0:
-			age, err := calc.ParseMillis(labels[0][1])
+			age, err := units.ParseMillis(labels[0][1])
 			require.NoError(t, err)
 			g.ticks[age], labels = xs[0], labels[1:]
 		}
@@ -94,13 +95,13 @@ func measure(t require.TestingT, svg string) geometry {
 func firstSize(t require.TestingT, text string) float64 {
 	number, unit, _ := strings.Cut(sizeLabel.FindString(ascii(text)), " ")
 	n, _ := strconv.ParseFloat(number, 64)
-	one, err := calc.ParseBytes("1" + unit)
+	one, err := units.ParseBytes("1" + unit)
 	require.NoError(t, err, text)
 	return n * float64(one)
 }
 
 // checkAge checks that a position is at an age on the axis.
-func (g *geometry) checkAge(t require.TestingT, position float64, age calc.Millis) {
+func (g *geometry) checkAge(t require.TestingT, position float64, age units.Millis) {
 	for tick, at := range g.ticks {
 		if tick <= age {
 			require.LessOrEqual(t, at, position+3, "%s is drawn younger than the tick at %s", age, tick)
@@ -126,8 +127,8 @@ func TestDrawnGeometry(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		pick := func(values ...string) string { return rapid.SampledFrom(values).Draw(t, "settings") }
-		hours := func(name string, most int64) calc.Millis {
-			return calc.Millis(rapid.Int64Range(1, most).Draw(t, name)) * calc.Hour
+		hours := func(name string, most int64) units.Millis {
+			return units.Millis(rapid.Int64Range(1, most).Draw(t, name)) * units.Hour
 		}
 		size := rapid.Int64Range(10, 99).Draw(t, "size") * rapid.SampledFrom([]int64{1e6, 1e7, 1e8, 1e9}).Draw(t, "unit")
 		age, retention, tried := hours("age", 400), hours("retention", 240), hours("tried", 240)
@@ -141,7 +142,7 @@ func TestDrawnGeometry(t *testing.T) {
 
 		require.InEpsilon(t, size, firstSize(t, f.Total.String()), .01)
 		today.checkAge(t, today.oldest, age)
-		for limit, g := range map[calc.Millis]*geometry{tried: &try, retention: &today} {
+		for limit, g := range map[units.Millis]*geometry{tried: &try, retention: &today} {
 			require.True(t, g.hasLine || limit >= age, "the line of %s is missing", limit)
 			if g.hasLine {
 				today.checkAge(t, g.line, limit)
@@ -178,7 +179,7 @@ func asked(t require.TestingT, fragment string) (*answer.Answer, *card.Player) {
 	s := answer.LoadLink(state.Pairs(), state.Options, nil)
 	a, err := answer.Ask(context.Background(), s, answer.Partition{})
 	require.NoError(t, err, fragment)
-	return a, card.NewPlayer(context.Background(), s, a.Detail.(*calc.Answer), state.Options.Get(link.Service))
+	return a, card.NewPlayer(context.Background(), s, a.Detail.(*core.Answer), state.Options.Get(link.Service))
 }
 
 // drawSetup returns the settings for a service, or for a segment size that is no multiple of a binary unit.
@@ -202,7 +203,7 @@ func TestGeometryAtThePeak(t *testing.T) {
 	t.Parallel()
 	testseed.CheckFew(t, 20, func(t *rapid.T) {
 		a, p := asked(t, fmt.Sprintf("retention.ms=1d&horizon=3d&produce=%dkB/s&%s", rapid.IntRange(50, 5000).Draw(t, "rate"), drawSetup(t)))
-		peak := a.Detail.(*calc.Answer).Timeline.Peak().Allocated
+		peak := a.Detail.(*core.Answer).Timeline.Peak().Allocated
 		f := frameAt(p, peak.At)
 		require.InEpsilon(t, float64(peak.Bytes), firstSize(t, f.Total.String()), .01)
 		whole := peak.Bytes
@@ -237,7 +238,7 @@ func TestGeometryOfSegmentsAtRisk(t *testing.T) {
 	} {
 		_, p := asked(t, fragment)
 		check, _ := p.Surroundings()
-		at := calc.Millis(-1) // the log opens at the worst time
+		at := units.Millis(-1) // the log opens at the worst time
 		if check.Chosen {
 			at = check.Restart.At
 		}

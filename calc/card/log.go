@@ -4,15 +4,16 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // log shows the partition's segment files at one moment.
@@ -27,7 +28,7 @@ func (b *builder) log() error {
 		return err
 	}
 	b.shownOptions = append(b.shownOptions, b.options.Only(link.InstanceKeys...).Without(link.ServiceTopics)...)
-	if log.Metadata != nil && log.Metadata.Verdict == calc.VerdictAtRisk && b.Status != chart.Error && !b.verbatim {
+	if log.Metadata != nil && log.Metadata.Verdict == core.VerdictAtRisk && b.Status != chart.Error && !b.verbatim {
 		b.top(log.Check)
 	}
 	switch {
@@ -47,10 +48,10 @@ func (b *builder) log() error {
 }
 
 // drawLog makes the log of a simulated topic the card's drawing. If there is none, the caption says why.
-func (b *builder) drawLog(a *calc.Answer) (*logview.Log, error) {
+func (b *builder) drawLog(a *core.Answer) (*logview.Log, error) {
 	service := b.options.Get(link.Service)
 	if _, err := provider.ServiceOf(service); service != "" && err != nil {
-		return nil, errors.New(report.ProblemText(calc.Problems(err)[0]))
+		return nil, errors.New(report.ProblemText(core.Problems(err)[0]))
 	}
 	s := b.load()
 	topic := &logview.Topic{Simulated: a, Surroundings: logview.Survey(b.ctx, s, a, service)}
@@ -79,7 +80,7 @@ func (b *builder) drawLog(a *calc.Answer) (*logview.Log, error) {
 	log.Yield = b.alive
 	at := log.Opening()
 	if text := b.options.Get(link.At); text != "" {
-		after, err := calc.ParseMillis(text)
+		after, err := units.ParseMillis(text)
 		if err != nil || after < 0 || after > a.Timeline.Until() {
 			return nil, fmt.Errorf("at=%s: enter a time from 0 to %s, such as 36h, or set a longer horizon", textfmt.Clip(text, 40), a.Timeline.Until().Text())
 		}
@@ -99,6 +100,6 @@ func (b *builder) drawMainTopic() error {
 	if err != nil {
 		return nil // the files have several topics, or the verdict says why the service refuses these settings
 	}
-	_, err = b.drawLog(asked.Detail.(*calc.Answer))
+	_, err = b.drawLog(asked.Detail.(*core.Answer))
 	return err
 }

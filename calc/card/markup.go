@@ -6,8 +6,8 @@ import (
 	"html"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/link"
@@ -61,7 +61,7 @@ func (c *Card) Alt() string {
 }
 
 func oneLine(text string) string {
-	return strings.Join(strings.FieldsFunc(calc.Printable(text), func(r rune) bool { return r == ' ' }), " ")
+	return strings.Join(strings.FieldsFunc(core.Printable(text), func(r rune) bool { return r == ' ' }), " ")
 }
 
 // escapeMarkdown returns text that stays text in CommonMark, Python-Markdown and MDX. Character references

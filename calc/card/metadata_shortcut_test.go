@@ -7,9 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -27,8 +28,8 @@ func tieredPlayers(t *testing.T, settings string) (quick, whole *Player) {
 	require.NoError(t, err)
 	check, err := answer.Ask(ctx, s, answer.Metadata{})
 	require.NoError(t, err)
-	quick, whole = NewPlayer(ctx, s, simulated.Detail.(*calc.Answer), ""), NewPlayer(ctx, s, simulated.Detail.(*calc.Answer), "")
-	whole.today.Metadata = check.Detail.(*calc.MetadataFinding)
+	quick, whole = NewPlayer(ctx, s, simulated.Detail.(*core.Answer), ""), NewPlayer(ctx, s, simulated.Detail.(*core.Answer), "")
+	whole.today.Metadata = check.Detail.(*core.MetadataFinding)
 	return quick, whole
 }
 
@@ -60,7 +61,7 @@ func TestATieredPictureIsThatOfTheWholeCheck(t *testing.T) {
 func assertSamePictures(t *testing.T, want, got *Player) {
 	assert.Equal(t, want.Track(false).History, got.Track(false).History)
 	assert.Equal(t, want.Track(false).Marks, got.Track(false).Marks)
-	for _, at := range []calc.Millis{-1, 3 * calc.Day, 16 * calc.Day, 25 * calc.Day} {
+	for _, at := range []units.Millis{-1, 3 * units.Day, 16 * units.Day, 25 * units.Day} {
 		cue := Cue{At: at, Widths: []int{600}}
 		frame := got.Frame(cue)
 		require.NotEmpty(t, frame.Row)

@@ -6,14 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func (b *builder) partition() error {
@@ -50,10 +52,10 @@ func (b *builder) tiered() error {
 		}
 		return errors.New("this topic does not use tiered storage; set remote.storage.enable=true, or use --view metadata (view=metadata) for the metadata check")
 	}
-	var worst *calc.OutageEffect
+	var worst *sim.OutageEffect
 	for _, o := range s.Outages() {
 		if o.From <= a.Timeline.Until() {
-			if outage := a.Timeline.OutageEffectWith(o, func(calc.Millis) bool { return b.alive() }); worst == nil || outage.Peak.Bytes > worst.Peak.Bytes {
+			if outage := a.Timeline.OutageEffectWith(o, func(units.Millis) bool { return b.alive() }); worst == nil || outage.Peak.Bytes > worst.Peak.Bytes {
 				worst = &outage
 			}
 		}
@@ -93,16 +95,16 @@ func (b *builder) metadata() error {
 	if err != nil {
 		return err
 	}
-	if a.Detail.(*calc.MetadataFinding) == nil {
+	if a.Detail.(*core.MetadataFinding) == nil {
 		return errors.New("no topic uses tiered storage; set remote.storage.enable=true")
 	}
-	f := *a.Detail.(*calc.MetadataFinding)
+	f := *a.Detail.(*core.MetadataFinding)
 	main := link.MainTopicName(b.settings) // the settings describe it
-	b.otherTopics(len(slices.DeleteFunc(slices.Clone(f.Topics), func(t calc.TopicRisk) bool {
+	b.otherTopics(len(slices.DeleteFunc(slices.Clone(f.Topics), func(t core.TopicRisk) bool {
 		return t.Name == main || len(f.Topics) == 1 && b.options.Get(link.MoreTopics) == ""
 	})))
 	b.assumed = a.Assumed
-	if typed, err := calc.ParseMillis(b.settings.Get(metadataRetention)); err != nil || typed != f.Retention {
+	if typed, err := units.ParseMillis(b.settings.Get(metadataRetention)); err != nil || typed != f.Retention {
 		b.inputs = append(b.inputs, fmt.Sprintf("metadata retention %s", report.RetentionText(f.Retention)))
 	}
 
@@ -110,7 +112,7 @@ func (b *builder) metadata() error {
 	if b.varied {
 		return b.drawMainTopic()
 	}
-	assumesRate := slices.ContainsFunc(a.Assumed, func(a calc.Assumption) bool { return a.Key == "produce" })
+	assumesRate := slices.ContainsFunc(a.Assumed, func(a core.Assumption) bool { return a.Key == "produce" })
 	if curve, ok := report.CurveOf(&f); ok && f.Chosen && !assumesRate { // the question is what that restart orphans
 		b.show(chart.Orphans(&curve, f.Restart.At))
 		b.Legend = []chart.LegendItem{{Swatch: chart.Swatch("a-bad"), Label: "Orphaned if all brokers restart at that time"}}
@@ -126,7 +128,7 @@ func (b *builder) metadata() error {
 }
 
 // sayMetadataFix puts the safe settings into the caption, in place of the defaults.
-func (b *builder) sayMetadataFix(f *calc.MetadataFinding) {
+func (b *builder) sayMetadataFix(f *core.MetadataFinding) {
 	fix := b.firstFix()
 	if fix == "" {
 		return
@@ -137,7 +139,7 @@ func (b *builder) sayMetadataFix(f *calc.MetadataFinding) {
 	}
 	b.note(fmt.Sprintf(text, fix))
 	b.unlisted = append(b.unlisted, "remote.storage.enable")
-	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a calc.Assumption) bool { return !strings.HasSuffix(a.Key, "retention.ms") })
+	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a core.Assumption) bool { return !strings.HasSuffix(a.Key, "retention.ms") })
 	b.version = 0
 }
 

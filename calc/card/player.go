@@ -5,20 +5,21 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Player draws the picture of the [Log] card at any moment, for a page that animates it. A moment near the last one is cheap.
 type Player struct {
 	ctx            context.Context
 	scenario       *answer.Scenario
-	wholeCheck     *calc.MetadataFinding // see [Player.Surroundings]
+	wholeCheck     *core.MetadataFinding // see [Player.Surroundings]
 	today, changed *logview.Topic
 	built          *logview.Stage // see [Player.stage]
 	zoom           report.Window
@@ -28,7 +29,7 @@ type Player struct {
 
 // NewPlayer returns a player for the simulation of a scenario's first topic. service may be empty. If the topic is neither
 // tiered nor at a service, the scenario is not used. Discard the player if ctx has ended.
-func NewPlayer(ctx context.Context, s *answer.Scenario, a *calc.Answer, service string) *Player {
+func NewPlayer(ctx context.Context, s *answer.Scenario, a *core.Answer, service string) *Player {
 	return &Player{ctx: ctx, scenario: s, today: &logview.Topic{Simulated: a, Surroundings: logview.Survey(ctx, s, a, service)}}
 }
 
@@ -60,26 +61,26 @@ func (p *Player) Compare(changed *Player) { p.changed, p.built = changed.today, 
 
 // Surroundings returns the check of a tiered topic's metadata, and the reservation of a service. Each may be nil.
 // If the metadata is never deleted, the first call simulates its growth.
-func (p *Player) Surroundings() (*calc.MetadataFinding, *provider.Account) {
-	if drawn := p.today.Metadata; drawn == nil || drawn.Verdict != calc.VerdictUnbounded {
+func (p *Player) Surroundings() (*core.MetadataFinding, *provider.Account) {
+	if drawn := p.today.Metadata; drawn == nil || drawn.Verdict != core.VerdictUnbounded {
 		return p.DrawnSurroundings()
 	}
 	if p.wholeCheck == nil {
 		// A finished player outlives its context.
 		if check, err := answer.Ask(context.WithoutCancel(p.ctx), p.scenario, answer.Metadata{}); err == nil {
-			p.wholeCheck = check.Detail.(*calc.MetadataFinding)
+			p.wholeCheck = check.Detail.(*core.MetadataFinding)
 		}
 	}
 	return p.wholeCheck, p.today.Account
 }
 
-// DrawnSurroundings is [Player.Surroundings] without that simulation. A finding with [calc.VerdictUnbounded] has no sizes and no advice.
-func (p *Player) DrawnSurroundings() (*calc.MetadataFinding, *provider.Account) {
+// DrawnSurroundings is [Player.Surroundings] without that simulation. A finding with [core.VerdictUnbounded] has no sizes and no advice.
+func (p *Player) DrawnSurroundings() (*core.MetadataFinding, *provider.Account) {
 	return p.today.Metadata, p.today.Account
 }
 
 // LongestStay returns the highest age that a record reaches, or 0 if that is unknown.
-func (p *Player) LongestStay() calc.Millis { return p.today.Stay }
+func (p *Player) LongestStay() units.Millis { return p.today.Stay }
 
 // DeletesByUsage reports whether the disk of a service is so full that its usage decides when records are deleted. The
 // sizes and ages of the topic's own simulation do not apply then, and no log is drawn.
@@ -87,20 +88,20 @@ func (p *Player) DeletesByUsage() bool { return p.today.Crowded != nil }
 
 // Track is what a [Player] shows at every moment.
 type Track struct {
-	Until   calc.Millis // the last moment
+	Until   units.Millis // the last moment
 	Legend  []chart.LegendItem
 	Title   string
 	History chart.Chart
 	Marks   string // SVG elements for a slider that is 32 pixels high
 
-	From         calc.Millis   // the first moment
+	From         units.Millis  // the first moment
 	Whole        report.Window // the limits of [Player.Zoom]; they are equal if the log's future is unknown
 	Note         string        // what the picture rests on, or why there is none
 	FromNow      bool          // the clock starts with a measured log, and not with the creation of the topic
 	Illustration bool          // the input has no throughput or size
 	Unexplained  bool          // the settings are unknown, or do not explain the log
 	// Simulation is today's log, for further questions about it. It is nil if its offsets or its future are invented.
-	Simulation *calc.Answer
+	Simulation *core.Answer
 	// Change lasts from the change of [Player.Compare] until its last old segment is gone. It has no length if that moment is not shown.
 	Change report.Window
 }
@@ -131,19 +132,19 @@ func (p *Player) Track(whole bool) Track {
 
 // Cue selects a [Frame].
 type Cue struct {
-	At     calc.Millis // negative for a moment that shows why data stays, or what a change does
-	Events int         // to move by from there
-	Whole  bool        // see [Player.Track]
-	Widths []int       // in pixels; the row is drawn once for each, as an svg element of the class for-WIDTH
-	Height int         // the maximum, or 0
+	At     units.Millis // negative for a moment that shows why data stays, or what a change does
+	Events int          // to move by from there
+	Whole  bool         // see [Player.Track]
+	Widths []int        // in pixels; the row is drawn once for each, as an svg element of the class for-WIDTH
+	Height int          // the maximum, or 0
 	// Yield may be nil. It is called periodically. Discard the frame if it has returned false.
 	Yield func() bool
 }
 
 // Frame is one moment. Its strings other than Clock and Ahead are markup.
 type Frame struct {
-	At, Next calc.Millis // Next is the time of the next event, or of the next step within [Track.Change]
-	Pace     calc.Millis // to play per second until then
+	At, Next units.Millis // Next is the time of the next event, or of the next step within [Track.Change]
+	Pace     units.Millis // to play per second until then
 	Clock    string
 
 	Sentence, Coming    report.Words

@@ -7,13 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func (b *builder) service() error {
@@ -28,7 +29,7 @@ func (b *builder) service() error {
 	if id := b.options.Get(link.Service); id == "" {
 		return errors.New(`no service is selected; set service=NAME to one that https://partsize.github.io/partsize/docs/services.html lists`)
 	} else if _, err := provider.ServiceOf(id); err != nil {
-		return errors.New(report.ProblemText(calc.Problems(err)[0]))
+		return errors.New(report.ProblemText(core.Problems(err)[0]))
 	}
 	checked, err := b.ask(b.load(), answer.Service{ID: b.options.Get(link.Service)})
 	// The settings of a link are valid for Kafka. If only the service's defaults conflict with them, that is a verdict.
@@ -43,10 +44,10 @@ func (b *builder) service() error {
 	b.top(checked)
 
 	s.Topics = slices.Concat(s.Topics[s.Selected:], s.Topics[:s.Selected]) // the charts show the first topic
-	if withDefaults, err := calc.NewScenario(s.Input(0)); err == nil {     // otherwise a verdict explains why not
+	if withDefaults, err := core.NewScenario(s.Input(0)); err == nil {     // otherwise a verdict explains why not
 		scenario = withDefaults
 	}
-	a := new(calc.RunWith(scenario, func(calc.Millis) bool { return b.alive() }))
+	a := new(core.RunWith(scenario, func(units.Millis) bool { return b.alive() }))
 	if !b.alive() {
 		return ErrStopped
 	}
@@ -62,8 +63,8 @@ func (b *builder) service() error {
 	}
 	b.assumed = checked.Assumed
 	for _, p := range s.Defaults {
-		if b.settings.Get(p.Key) == "" && !slices.ContainsFunc(b.assumed, func(a calc.Assumption) bool { return a.Key == p.Key }) {
-			b.assumed = append(b.assumed, calc.Assumption{Key: p.Key, Value: p.Value})
+		if b.settings.Get(p.Key) == "" && !slices.ContainsFunc(b.assumed, func(a core.Assumption) bool { return a.Key == p.Key }) {
+			b.assumed = append(b.assumed, core.Assumption{Key: p.Key, Value: p.Value})
 		}
 	}
 
@@ -87,7 +88,7 @@ func (b *builder) showBars() {
 		if bar.Size == 0 || len(b.Rows) == most {
 			continue
 		}
-		gauge := chart.Gauge{Parts: []calc.Bytes{used}, Capacity: bar.Size, Limit: b.answer.UsageLimit(bar.Size), Scale: max(bar.Size, used)}
+		gauge := chart.Gauge{Parts: []units.Bytes{used}, Capacity: bar.Size, Limit: b.answer.UsageLimit(bar.Size), Scale: max(bar.Size, used)}
 		value := strings.TrimSuffix(bar.Percent()+", "+bar.Note, ", ")
 		drawn := chart.Bar(gauge)
 		b.Rows = append(b.Rows, chart.Row{Label: cmp.Or(bar.Caption, bar.Label), Value: value, Emphasized: !bar.Aside, Bar: drawn})

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -57,12 +57,12 @@ func (b *builder) sizing() error {
 
 // drawSolvedInstance draws a service without disks per broker, with the storage or the retention that was solved for.
 func (b *builder) drawSolvedInstance(r *sizing.Result) {
-	var solved []calc.Pair
+	var solved []core.Pair
 	if r.SolvedFor == sizing.Disk && r.StorageBytes != nil {
-		solved = append(solved, calc.Pair{Key: r.StorageKey, Value: r.StorageBytes.ShortText()})
+		solved = append(solved, core.Pair{Key: r.StorageKey, Value: r.StorageBytes.ShortText()})
 	}
 	for _, needed := range r.Fixes { // the solution is for these settings
-		solved = append(solved, calc.Pair{Key: needed.Key, Value: needed.Value})
+		solved = append(solved, core.Pair{Key: needed.Key, Value: needed.Value})
 	}
 	for _, t := range r.Topics {
 		prefix := "" // the only topic may have no name
@@ -70,7 +70,7 @@ func (b *builder) drawSolvedInstance(r *sizing.Result) {
 			prefix = t.Name + ":"
 		}
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
-			solved = append(solved, calc.Pair{Key: prefix + key, Value: strconv.FormatInt(t.Config[key], 10)})
+			solved = append(solved, core.Pair{Key: prefix + key, Value: strconv.FormatInt(t.Config[key], 10)})
 		}
 	}
 	if solved == nil {

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -23,7 +23,7 @@ func withField(t *testing.T, state link.State, key, entered string) (value, head
 	require.NoError(t, err)
 	chosen, _ := c.Fields()
 	require.Len(t, chosen, 1)
-	source.Changes = []calc.Pair{{Key: key, Value: entered}}
+	source.Changes = []core.Pair{{Key: key, Value: entered}}
 	c, err = card.New(source)
 	require.NoError(t, err)
 	return chosen[0].Value, spaced(c.Headline.String())
@@ -58,7 +58,7 @@ func TestTotalStorageKeepsItsLink(t *testing.T) {
 	}
 	linkOfCommand(t, "aiven", "storage=600GB throughput=500KB/s retention=7d", answer.Partition{})
 
-	c := card.Command{Input: answer.InputOf(strings.Fields(sharedStorage)...), Vary: []calc.Pair{{Key: "storage", Value: "600GB"}, {Key: "storage", Value: "3TB"}}}
+	c := card.Command{Input: answer.InputOf(strings.Fields(sharedStorage)...), Vary: []core.Pair{{Key: "storage", Value: "600GB"}, {Key: "storage", Value: "3TB"}}}
 	c.Input.Service = "aiven"
 	c.Ask = func(s, _ *answer.Scenario) (*answer.Answer, error) { return answer.Ask(t.Context(), s, answer.Size{}) }
 	f, err := c.Figure()

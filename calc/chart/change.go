@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file draws an [Outlook] that starts from today.
@@ -22,7 +22,7 @@ type changeChart struct {
 	labelledPlot
 	*usage.Course
 	units              format.Units
-	high               calc.Bytes
+	high               units.Bytes
 	intervals          int
 	changed, unchanged curve
 	summary            []string
@@ -147,14 +147,14 @@ func (c *changeChart) chooseAxes() {
 }
 
 // topOfChanged and topOfUnchanged return the usage at which a curve ends. One that keeps rising shows nothing more once its disk is full.
-func (c *changeChart) topOfChanged() calc.Bytes {
-	if !c.Rises || c.Size == 0 || c.SettlesAt != calc.Never {
+func (c *changeChart) topOfChanged() units.Bytes {
+	if !c.Rises || c.Size == 0 || c.SettlesAt != units.Never {
 		return math.MaxInt64
 	}
 	return max(c.Size+c.Size/6, c.After+c.After/10)
 }
 
-func (c *changeChart) topOfUnchanged() calc.Bytes {
+func (c *changeChart) topOfUnchanged() units.Bytes {
 	full := max(c.Today.Size, c.DeadlineLevel, c.Today.Used)
 	if !c.Rises || c.Today.Size == 0 {
 		return math.MaxInt64
@@ -166,17 +166,17 @@ func (c *changeChart) topOfUnchanged() calc.Bytes {
 
 // lastTime returns a time soon after the usage has settled, or has left the disk far behind. If a side keeps rising, it is soon after the later
 // date, or Never if the change has none.
-func (c *changeChart) lastTime() calc.Millis {
-	if c.Rises && c.FullAt == calc.Never {
-		return calc.Never
+func (c *changeChart) lastTime() units.Millis {
+	if c.Rises && c.FullAt == units.Never {
+		return units.Never
 	} else if later := max(c.FullAt, c.DeadlineAt); c.Rises && later > 0 {
 		return later + later/6
 	}
-	end := calc.Never
-	if c.SettlesAt > 0 && c.SettlesAt != calc.Never {
+	end := units.Never
+	if c.SettlesAt > 0 && c.SettlesAt != units.Never {
 		end = c.SettlesAt + c.SettlesAt*2/5
-		for _, marked := range []calc.Millis{c.AboveAt, c.FullAt} {
-			if marked != calc.Never {
+		for _, marked := range []units.Millis{c.AboveAt, c.FullAt} {
+			if marked != units.Never {
 				end = max(end, marked+marked/10)
 			}
 		}
@@ -191,22 +191,22 @@ func (c *changeChart) lastTime() calc.Millis {
 	return end
 }
 
-func (c *changeChart) shown(series []calc.Bytes) []calc.Bytes {
+func (c *changeChart) shown(series []units.Bytes) []units.Bytes {
 	return series[:min(len(series), c.intervals)]
 }
 
-func (c *changeChart) end() calc.Millis { return c.Span * calc.Millis(c.intervals) }
+func (c *changeChart) end() units.Millis { return c.Span * units.Millis(c.intervals) }
 
-func (c *changeChart) x(at calc.Millis) float64 {
+func (c *changeChart) x(at units.Millis) float64 {
 	return c.right * min(float64(at)/float64(c.end()), 1)
 }
 
-func (c *changeChart) y(b calc.Bytes) float64 {
+func (c *changeChart) y(b units.Bytes) float64 {
 	return c.bottom - (c.bottom-changeTop)*float64(b)/float64(c.high)
 }
 
 // curveOf returns the line of a series, or nil if it is empty.
-func (c *changeChart) curveOf(series []calc.Bytes) curve {
+func (c *changeChart) curveOf(series []units.Bytes) curve {
 	if len(series) == 0 {
 		return nil
 	}
@@ -214,7 +214,7 @@ func (c *changeChart) curveOf(series []calc.Bytes) curve {
 }
 
 // peaksOf follows the peaks of a series from today's level, because only they can fill a disk.
-func (c *changeChart) peaksOf(series []calc.Bytes) curve {
+func (c *changeChart) peaksOf(series []units.Bytes) curve {
 	const mostPoints = 96
 	if len(series) == 0 {
 		return nil
@@ -226,7 +226,7 @@ func (c *changeChart) peaksOf(series []calc.Bytes) curve {
 	}
 	for part := range slices.Chunk(c.shown(series), (c.intervals-1)/mostPoints+1) {
 		highest := slices.Max(part)
-		points = append(points, point{c.x(c.Span * calc.Millis(done+slices.Index(part, highest)+1)), c.y(highest)})
+		points = append(points, point{c.x(c.Span * units.Millis(done+slices.Index(part, highest)+1)), c.y(highest)})
 		done += len(part)
 	}
 	points = points.withoutTeeth(tooth).withoutTeeth(tooth) // those of fast topics ride on those of slow ones
@@ -278,7 +278,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 	if c.Limit > 0 {
 		o.Limit, o.Size = c.Limit, c.Size
 	}
-	limit, share := c.y(calc.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
+	limit, share := c.y(units.Bytes(float64(c.Size)*float64(o.Limit)/float64(max(o.Size, 1)))), format.Share(o.Limit, o.Size)
 	hasLimit := 0 < o.Limit && o.Limit < o.Size && (c.Threshold == 0 || limit > c.y(c.Threshold)+1)
 	ceiling := cmp.Or(c.Threshold, c.Size)
 	c.level("l-size", c.y(ceiling))
@@ -293,7 +293,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		}
 		flags = append(flags, flag{point: point{c.x(c.AboveAt), limit}, class: "at-limit", text: text, isMinor: true})
 	}
-	if c.FullAt != calc.Never {
+	if c.FullAt != units.Never {
 		text := c.Full
 		if c.Undated && c.FullAt > 0 && c.Threshold > 0 {
 			text = fmt.Sprintf("%s from here", c.Action)
@@ -305,7 +305,7 @@ func (c *changeChart) drawLimits(o Outlook) {
 		flags = append(flags, flag{point: point{c.x(c.FullAt), c.y(cmp.Or(c.FullLevel, ceiling))}, class: "at-size", text: text})
 	}
 	// If the new disks fill up too, their dates need the room, unless today's have a date of their own.
-	hasOldSize := (c.FullAt == calc.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
+	hasOldSize := (c.FullAt == units.Never || c.Deadline != "") && 0 < c.Today.Size && c.Today.Size <= c.high && usage.Differ(c.Today.Size, c.Size)
 	if hasOldSize {
 		c.level("today-curve", c.y(c.Today.Size))
 	}
@@ -353,7 +353,7 @@ func (c *changeChart) ceilingLabels(o Outlook) []string {
 }
 
 // distantDate is [brief.DistantDate], unless the headline counts in days.
-func (c *changeChart) distantDate(at, other calc.Millis) string {
+func (c *changeChart) distantDate(at, other units.Millis) string {
 	if c.IsObserved || c.Threshold > 0 {
 		return ""
 	}
@@ -366,7 +366,7 @@ func (c *changeChart) fullWithoutChange() []flag {
 		return nil
 	}
 	text := fmt.Sprintf("Without it: %s", c.Deadline)
-	if date := c.distantDate(c.DeadlineAt, calc.Never); date != "" {
+	if date := c.distantDate(c.DeadlineAt, units.Never); date != "" {
 		text = fmt.Sprintf("Without it: full after %s", date)
 	}
 	if c.DeadlineAt > c.end() || c.Today.Size > c.high || c.Undated {
@@ -377,7 +377,7 @@ func (c *changeChart) fullWithoutChange() []flag {
 }
 
 // shareOf returns the usage of a disk, and names its size unless that is the one after the change.
-func (c *changeChart) shareOf(used, size calc.Bytes) string {
+func (c *changeChart) shareOf(used, size units.Bytes) string {
 	switch size {
 	case 0:
 		return c.units.Text(used)
@@ -393,7 +393,7 @@ func (c *changeChart) hasOther() bool { return c.unchanged != nil && !c.ChangesN
 // returnsToToday reports whether the usage rises and then falls to today's level, as it does with a load that ends.
 func (c *changeChart) returnsToToday() bool {
 	isTodaysLevel := c.Today.Size == c.Size && max(c.Settled-c.Today.Used, c.Today.Used-c.Settled) <= c.Today.Swing+c.Today.Used/50
-	return c.Overshoots && c.PeakAt > 0 && c.SettlesAt != calc.Never && c.FullAt == calc.Never && !c.Undated && isTodaysLevel
+	return c.Overshoots && c.PeakAt > 0 && c.SettlesAt != units.Never && c.FullAt == units.Never && !c.Undated && isTodaysLevel
 }
 
 // findAfter finds the level that the change itself leads to. Months of growth would squeeze it into the edge of the chart.
@@ -406,13 +406,13 @@ func (c *changeChart) findAfter() {
 		c.afterText = fmt.Sprintf("Back to %s after %s", c.levelText(c.Settled), format.About(c.SettlesAt))
 		return
 	}
-	if c.Rises && c.Size > 0 && c.AfterAt <= calc.Day { // records are deleted or moved at once
+	if c.Rises && c.Size > 0 && c.AfterAt <= units.Day { // records are deleted or moved at once
 		c.hasAfter = !c.staysAtToday()
 		c.after, c.afterText = point{max(c.x(c.AfterAt), 1), c.y(c.After)}, fmt.Sprintf("%s after the change", c.afterLevel())
 		return
 	}
 	at := c.RenewedAt
-	if c.SettlesAt != calc.Never || c.Enlarged.Changed > 0 || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
+	if c.SettlesAt != units.Never || c.Enlarged.Changed > 0 || c.Today.Size != c.Size || at <= 0 || at > min(c.end()/3, c.FullAt) {
 		return
 	}
 	i := int(at/c.Span) + 1 // the interval of that time may start before a deletion
@@ -439,7 +439,7 @@ func (c *changeChart) markAfter() {
 	c.summary = append(c.summary, c.afterText)
 }
 
-func (c *changeChart) levelText(b calc.Bytes) string {
+func (c *changeChart) levelText(b units.Bytes) string {
 	return c.shareOf(b, cmp.Or(c.Enlarged.Changed, c.Size))
 }
 
@@ -473,10 +473,10 @@ func (c *changeChart) markPeak() {
 // outcome returns the level at which the changed usage ends, alone and in words.
 func (c *changeChart) outcome() (level, words string) {
 	level = c.levelText(c.Settled)
-	switch isFull := c.FullAt != calc.Never; {
-	case c.SettlesAt == calc.Never && isFull && (c.Rises || c.intervals < len(c.Changed)): // the axis ends before the forecast, or the date says more
+	switch isFull := c.FullAt != units.Never; {
+	case c.SettlesAt == units.Never && isFull && (c.Rises || c.intervals < len(c.Changed)): // the axis ends before the forecast, or the date says more
 		return "", ""
-	case c.SettlesAt == calc.Never:
+	case c.SettlesAt == units.Never:
 		last := slices.Max(c.Changed[len(c.Changed)*9/10:])
 		if level = c.levelText(last); c.Rises && c.Size > 0 && last > c.Size {
 			return "", ""

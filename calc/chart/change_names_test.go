@@ -11,10 +11,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var textElement = regexp.MustCompile(`<text([^>]*)>([^<]*)</text>`)
@@ -38,7 +38,7 @@ func TestEachLineAndCurveHasItsName(t *testing.T) {
 		for _, room := range []point{{320, 288}, {480, 320}, {590, 396}} {
 			o := changeBesideGrowth(used, daily, 1000, after)
 			course := usage.CourseOf(o.Change)
-			course.Threshold, course.Action, course.Limit = 850*calc.GiB, "Early deletion", 700*calc.GiB
+			course.Threshold, course.Action, course.Limit = 850*units.GiB, "Early deletion", 700*units.GiB
 			o.Width, o.Height = room.x, room.y
 			name := fmt.Sprintf("%d %% and %d GiB a day, then %d GiB, at %v", used, daily, after, room)
 			texts := "|" + strings.Join(textsOf(o, ""), "|")
@@ -61,8 +61,8 @@ func TestEachLineAndCurveHasItsName(t *testing.T) {
 func autoscaled() Outlook {
 	o := changeBesideGrowth(58, 6, 4000, 580)
 	c := usage.CourseOf(o.Change)
-	c.Today.Size, c.Deadline, c.OwnSize = 2500*calc.GiB, "", true
-	c.Enlarged.Today, c.Enlarged.After, c.Enlarged.Unchanged, c.Enlarged.Changed = 1000*calc.GiB, 1000*calc.GiB, 2500*calc.GiB, 3949*calc.GiB
+	c.Today.Size, c.Deadline, c.OwnSize = 2500*units.GiB, "", true
+	c.Enlarged.Today, c.Enlarged.After, c.Enlarged.Unchanged, c.Enlarged.Changed = 1000*units.GiB, 1000*units.GiB, 2500*units.GiB, 3949*units.GiB
 	o.BinaryUnits, o.Width, o.Height = true, 640, 190
 	return o
 }

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file lists the figures along the curves of a change, which the page shows under the pointer.
@@ -21,7 +21,7 @@ type reading struct {
 }
 
 // axisMonth is a month of the time axis, whose twelfth ends the year.
-const axisMonth = 365 * calc.Day / 12
+const axisMonth = 365 * units.Day / 12
 
 func (c *changeChart) writeReadings() {
 	list, _ := json.Marshal(c.readings()) // all numbers are finite
@@ -30,7 +30,7 @@ func (c *changeChart) writeReadings() {
 
 func (c *changeChart) readings() (all []reading) {
 	changed, unchanged, step := c.levelsOf(c.Changed), c.levelsOf(c.Unchanged), readingStep(c.end())
-	for at := calc.Millis(0); at <= c.end(); at += step {
+	for at := units.Millis(0); at <= c.end(); at += step {
 		x, used, size := c.x(at), c.Today.Used, cmp.Or(c.Enlarged.Today, c.Today.Size)
 		r := reading{X: math.Round(1000*x/c.width) / 10, Y: math.Round(c.changed.at(x)), Time: c.readingTime(at, step)}
 		if at > 0 {
@@ -56,7 +56,7 @@ func (c *changeChart) readings() (all []reading) {
 }
 
 // shareOfMost is [changeChart.shareOf] for a size that may be the maximum of autoscaling, which the disk need not have at that time.
-func (c *changeChart) shareOfMost(used, size calc.Bytes, isMaximum bool) string {
+func (c *changeChart) shareOfMost(used, size units.Bytes, isMaximum bool) string {
 	if isMaximum {
 		return fmt.Sprintf("%s of the maximum", format.Share(used, size))
 	}
@@ -64,27 +64,27 @@ func (c *changeChart) shareOfMost(used, size calc.Bytes, isMaximum bool) string 
 }
 
 // isFullInTime reports whether a level is above the size of its disk beside a rise that never ends. No disk gets that far.
-func (c *changeChart) isFullInTime(used, size calc.Bytes) bool {
+func (c *changeChart) isFullInTime(used, size units.Bytes) bool {
 	return c.Rises && size > 0 && used > size
 }
 
 // levelsOf returns the usage along the peaks of a series. It has one scale, so the figures are the same at every width.
-func (c *changeChart) levelsOf(series []calc.Bytes) func(calc.Millis) calc.Bytes {
+func (c *changeChart) levelsOf(series []units.Bytes) func(units.Millis) units.Bytes {
 	const size = 400
 	scale := &changeChart{Course: c.Course, high: c.high, intervals: c.intervals}
 	scale.right, scale.bottom = size, size+changeTop
 	peaks := scale.peaksOf(series)
-	return func(at calc.Millis) calc.Bytes {
-		return calc.Bytes(math.Round((scale.bottom - peaks.at(scale.x(at))) / size * float64(c.high)))
+	return func(at units.Millis) units.Bytes {
+		return units.Bytes(math.Round((scale.bottom - peaks.at(scale.x(at))) / size * float64(c.high)))
 	}
 }
 
 // readingStep returns a round time that divides an axis into few enough parts for a finger.
-func readingStep(end calc.Millis) calc.Millis {
+func readingStep(end units.Millis) units.Millis {
 	const most, year = 26, 12 * axisMonth
-	for _, step := range []calc.Millis{
-		calc.Minute, 5 * calc.Minute, 15 * calc.Minute, calc.Hour, 3 * calc.Hour, 6 * calc.Hour, 12 * calc.Hour,
-		calc.Day, 2 * calc.Day, 7 * calc.Day, axisMonth, 3 * axisMonth,
+	for _, step := range []units.Millis{
+		units.Minute, 5 * units.Minute, 15 * units.Minute, units.Hour, 3 * units.Hour, 6 * units.Hour, 12 * units.Hour,
+		units.Day, 2 * units.Day, 7 * units.Day, axisMonth, 3 * axisMonth,
 	} {
 		if end/step <= most {
 			return step
@@ -93,7 +93,7 @@ func readingStep(end calc.Millis) calc.Millis {
 	return year * (end/year/most + 1)
 }
 
-func (c *changeChart) readingTime(at, step calc.Millis) string {
+func (c *changeChart) readingTime(at, step units.Millis) string {
 	switch {
 	case at == 0:
 		return "Today"

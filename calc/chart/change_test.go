@@ -11,22 +11,22 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // rampOf returns a disk of 100 GiB that goes from one level to another, both in percent, within some of 200 hours.
 func rampOf(from, to, hours int) Outlook {
-	c := &usage.Course{Span: calc.Hour, Size: 100 * calc.GiB, SettlesAt: calc.Millis(hours) * calc.Hour, Above: "2 d", Full: "Full after 4 d 21 h"}
-	c.Today, c.Settled = usage.Start{Used: calc.Bytes(from) * calc.GiB, Size: c.Size}, calc.Bytes(to)*calc.GiB
+	c := &usage.Course{Span: units.Hour, Size: 100 * units.GiB, SettlesAt: units.Millis(hours) * units.Hour, Above: "2 d", Full: "Full after 4 d 21 h"}
+	c.Today, c.Settled = usage.Start{Used: units.Bytes(from) * units.GiB, Size: c.Size}, units.Bytes(to)*units.GiB
 	for hour := range 200 {
-		c.Changed = append(c.Changed, c.Today.Used+(c.Settled-c.Today.Used)*calc.Bytes(min(hour+1, hours))/calc.Bytes(hours))
+		c.Changed = append(c.Changed, c.Today.Used+(c.Settled-c.Today.Used)*units.Bytes(min(hour+1, hours))/units.Bytes(hours))
 		c.Unchanged = append(c.Unchanged, c.Today.Used)
 	}
 	c.Peak, c.Overshoots = slices.Max(c.Changed), to < from
-	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, 80*calc.GiB+1, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
-	return Outlook{Usage: c.Changed, Span: c.Span, Size: c.Size, Limit: 80 * calc.GiB, Change: usage.ChangeOf(c, "")}
+	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, 80*units.GiB+1, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
+	return Outlook{Usage: c.Changed, Span: c.Span, Size: c.Size, Limit: 80 * units.GiB, Change: usage.ChangeOf(c, "")}
 }
 
 func TestLabelsOfAChangeStayInsideAndApart(t *testing.T) {
@@ -38,7 +38,7 @@ func TestLabelsOfAChangeStayInsideAndApart(t *testing.T) {
 			o := rampOf(from, to, hours)
 			switch c := usage.CourseOf(o.Change); hours % 3 {
 			case 1:
-				c.SettlesAt, c.RenewedAt = calc.Never, 8*calc.Hour
+				c.SettlesAt, c.RenewedAt = units.Never, 8*units.Hour
 			case 2:
 				c.Today.Size = c.Today.Used + c.Today.Used/4
 			}
@@ -55,15 +55,15 @@ func TestLabelsOfAChangeStayInsideAndApart(t *testing.T) {
 
 // growthOf returns a disk of 1000 GiB that is used to some percent, grows by some GiB a day for a year, and gets another size.
 func growthOf(used, daily, size int) Outlook {
-	c := &usage.Course{Span: calc.Day, Size: calc.Bytes(size) * calc.GiB, SettlesAt: calc.Never, IsObserved: true, ChangesNothing: size == 1000}
-	c.Today = usage.Start{Used: calc.Bytes(10*used) * calc.GiB, Size: 1000 * calc.GiB}
+	c := &usage.Course{Span: units.Day, Size: units.Bytes(size) * units.GiB, SettlesAt: units.Never, IsObserved: true, ChangesNothing: size == 1000}
+	c.Today = usage.Start{Used: units.Bytes(10*used) * units.GiB, Size: 1000 * units.GiB}
 	for day := range 365 {
-		c.Changed = append(c.Changed, c.Today.Used+calc.Bytes(daily*(day+1))*calc.GiB)
+		c.Changed = append(c.Changed, c.Today.Used+units.Bytes(daily*(day+1))*units.GiB)
 	}
 	c.Unchanged, c.Peak = c.Changed, slices.Max(c.Changed)
 	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, c.Size*4/5, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
 	c.Above, c.Full = "97 d", "Full after 157 d"
-	if c.DeadlineAt = usage.FirstAt(c.Changed, c.Today.Size, c.Span); c.DeadlineAt != calc.Never && !c.ChangesNothing {
+	if c.DeadlineAt = usage.FirstAt(c.Changed, c.Today.Size, c.Span); c.DeadlineAt != units.Never && !c.ChangesNothing {
 		c.Deadline = "full after 58 d"
 	}
 	return Outlook{Usage: c.Changed, Span: c.Span, Size: c.Size, Limit: c.Size * 4 / 5, Change: usage.ChangeOf(c, "")}
@@ -120,12 +120,12 @@ func TestCurveHidesTeethButKeepsItsPeaks(t *testing.T) {
 func changeBesideGrowth(used, daily, size, after int) Outlook {
 	o := growthOf(used, daily, size)
 	c := usage.CourseOf(o.Change)
-	c.Rises, c.ChangesNothing, c.After, c.Changed = true, false, calc.Bytes(after)*calc.GiB, slices.Clone(c.Changed)
+	c.Rises, c.ChangesNothing, c.After, c.Changed = true, false, units.Bytes(after)*units.GiB, slices.Clone(c.Changed)
 	for day := range c.Changed {
 		c.Changed[day] += c.After - c.Today.Used
 	}
 	c.AboveAt, c.FullAt = usage.FirstAt(c.Changed, c.Size*4/5, c.Span), usage.FirstAt(c.Changed, c.Size, c.Span)
-	if c.Deadline = "full after 58 d"; c.DeadlineAt == calc.Never {
+	if c.Deadline = "full after 58 d"; c.DeadlineAt == units.Never {
 		c.Deadline, c.DeadlineAt = "", 0
 	}
 	return o
@@ -142,10 +142,10 @@ func TestAChangeBesideAGrowthEndsSoonAfterItsLaterDate(t *testing.T) {
 			o := changeBesideGrowth(used, daily, size, after)
 			o.Width, o.Height = room.x, room.y
 			c, name := o.drawChange(format.Binary), fmt.Sprintf("%d %% and %d GiB a day, then %d of %d GiB, at %v", used, daily, after, size, room)
-			if later := max(c.FullAt, c.DeadlineAt); c.FullAt == calc.Never {
-				assert.Equal(t, 365*calc.Day, c.end(), name)
+			if later := max(c.FullAt, c.DeadlineAt); c.FullAt == units.Never {
+				assert.Equal(t, 365*units.Day, c.end(), name)
 			} else {
-				assert.True(t, later <= c.end() && c.end() <= later+later/5+6*calc.Day, name)
+				assert.True(t, later <= c.end() && c.end() <= later+later/5+6*units.Day, name)
 			}
 			for i, b := range c.labelled {
 				assert.False(t, slices.ContainsFunc(c.labelled[:i], b.overlaps), "label %d of %s", i, name)

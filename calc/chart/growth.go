@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // drawGrowth draws the [Outlook] of a new cluster with the labels of a change.
@@ -36,9 +36,9 @@ func (o Outlook) drawGrowth(units format.Units) *changeChart {
 }
 
 // course returns the usage as that of a cluster which starts empty, and is not changed.
-func (o Outlook) course(units format.Units) *usage.Course {
-	c := &usage.Course{Changed: o.Usage, Span: o.Span, Size: o.Size, ChangesNothing: true, SettlesAt: calc.Never, AboveAt: calc.Never, FullAt: calc.Never}
-	if levels := o.levels(units); levels != nil {
+func (o Outlook) course(sizeUnits format.Units) *usage.Course {
+	c := &usage.Course{Changed: o.Usage, Span: o.Span, Size: o.Size, ChangesNothing: true, SettlesAt: units.Never, AboveAt: units.Never, FullAt: units.Never}
+	if levels := o.levels(sizeUnits); levels != nil {
 		limit, full := levels[0], levels[1]
 		c.AboveAt, c.Above = limit.at, brief.Outgrown{At: limit.at, Full: full.at}.Text(limit.at)
 		c.FullAt, c.Full, c.FullLevel = full.at, full.reached, full.reachedAt

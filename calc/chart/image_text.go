@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -96,7 +96,7 @@ func wrap(words report.Words, size, width float64, limit int) (lines []report.Wo
 
 // printable escapes control characters, and replaces the remaining characters that XML forbids.
 func printable(text string) string {
-	return strings.NewReplacer("\ufffe", "\ufffd", "\uffff", "\ufffd").Replace(strings.ToValidUTF8(calc.Printable(text), "\ufffd"))
+	return strings.NewReplacer("\ufffe", "\ufffd", "\uffff", "\ufffd").Replace(strings.ToValidUTF8(core.Printable(text), "\ufffd"))
 }
 
 // lines writes lines of text whose first line starts at top.

@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Outlook is the usage of one disk over time.
 type Outlook struct {
-	Usage       []calc.Bytes // the maximum in each interval of Span
-	Span        calc.Millis
-	Size, Limit calc.Bytes // 0 if unknown
-	SizeText    string     // a size to buy is rounded up
+	Usage       []units.Bytes // the maximum in each interval of Span
+	Span        units.Millis
+	Size, Limit units.Bytes // 0 if unknown
+	SizeText    string      // a size to buy is rounded up
 	BinaryUnits bool
 	Untimed     bool // the times at the limit and at the size are not marked
 	// Change is the field of that name in answer.PlanCase, or nil. With it, the chart starts today, and also has the usage without the change.
@@ -36,19 +36,19 @@ func (o Outlook) Chart() Chart {
 	if len(o.Usage) == 0 || o.Span <= 0 {
 		return Chart{}
 	}
-	units := format.Decimal
+	sizeUnits := format.Decimal
 	if o.BinaryUnits {
-		units = format.Binary
+		sizeUnits = format.Binary
 	}
 	if o.Change != nil {
-		return o.drawChange(units).finish()
+		return o.drawChange(sizeUnits).finish()
 	}
 	if o.Width > 0 && !o.Untimed {
-		return o.drawGrowth(units).finish()
+		return o.drawGrowth(sizeUnits).finish()
 	}
-	horizon, peak := o.Span*calc.Millis(len(o.Usage)), slices.Max(o.Usage)
+	horizon, peak := o.Span*units.Millis(len(o.Usage)), slices.Max(o.Usage)
 	high := max(peak, o.Size, 1)
-	y := func(b calc.Bytes) float64 { return height * (1 - float64(b)/float64(high)) }
+	y := func(b units.Bytes) float64 { return height * (1 - float64(b)/float64(high)) }
 
 	var c canvas
 	c.sizeAxis(sizeTicks(high, o.BinaryUnits, y), top)
@@ -56,11 +56,11 @@ func (o Outlook) Chart() Chart {
 	c.paths(top, height, path{"a-log", line + "V" + markup(height*10) + "H0Z"}, path{"l-now", line})
 	c.legend.fill(true, "a-log", "Usage of the fullest disk")
 	c.timeAxis(monthTicks(horizon), top+height)
-	summary := fmt.Sprintf("Usage of the fullest disk over %s. The peak is %s.", report.Span(horizon), format.OnDisk(units, peak, o.Size))
-	for _, l := range o.levels(units) {
+	summary := fmt.Sprintf("Usage of the fullest disk over %s. The peak is %s.", report.Span(horizon), format.OnDisk(sizeUnits, peak, o.Size))
+	for _, l := range o.levels(sizeUnits) {
 		c.horizontal(l.line, top+y(l.bytes))
 		c.legend.line(true, l.line, l.name)
-		if l.at == calc.Never || o.Untimed {
+		if l.at == units.Never || o.Untimed {
 			continue
 		}
 		x := percent(100 * float64(l.at) / float64(horizon))
@@ -75,21 +75,21 @@ func (o Outlook) Chart() Chart {
 
 // level is a horizontal line of an outlook, and the time at which the usage reaches it.
 type level struct {
-	bytes         calc.Bytes
-	reachedAt     calc.Bytes // the usage at the time, if that is below the line; otherwise 0
-	at            calc.Millis
+	bytes         units.Bytes
+	reachedAt     units.Bytes // the usage at the time, if that is below the line; otherwise 0
+	at            units.Millis
 	name, reached string
 	line, dot     string // classes
 	labelOffset   float64
 }
 
-func (o Outlook) levels(units format.Units) []level {
+func (o Outlook) levels(sizeUnits format.Units) []level {
 	if o.Size == 0 {
 		return nil
 	}
 	times := brief.Outgrown{At: usage.FirstAt(o.Usage, o.Limit+1, o.Span), Full: usage.FirstAt(o.Usage, o.Size, o.Span)}
 	limit := level{bytes: o.Limit, at: times.At, line: "limit", dot: "past-many", labelOffset: 20,
-		name: fmt.Sprintf("%s limit: %s", format.Share(o.Limit, o.Size), format.OnDisk(units, o.Limit, o.Size)), reached: "Above the limit from the start"}
+		name: fmt.Sprintf("%s limit: %s", format.Share(o.Limit, o.Size), format.OnDisk(sizeUnits, o.Limit, o.Size)), reached: "Above the limit from the start"}
 	full := level{bytes: o.Size, at: times.Full, line: "l-total", dot: "over-flat", labelOffset: -10,
 		name: fmt.Sprintf("Full: %s", o.SizeText), reached: "Full from the start"}
 	if o.Size-o.Limit > slices.Max(o.Usage)/8 { // there is room between the lines
@@ -103,7 +103,7 @@ func (o Outlook) levels(units format.Units) []level {
 	}
 	if o.Outrun != nil {
 		full.at, full.reachedAt, full.reached = o.Outrun.At, o.Outrun.Size, o.Outrun.Text
-		full.name, limit.at = fmt.Sprintf("Maximum: %s", o.SizeText), calc.Never
+		full.name, limit.at = fmt.Sprintf("Maximum: %s", o.SizeText), units.Never
 	}
 	return []level{limit, full}
 }
@@ -120,22 +120,22 @@ func anchorOfMark(x percent) string {
 }
 
 // monthTicks is like [timeTicks], with up to four steps of whole months or years for a long span.
-func monthTicks(span calc.Millis) []report.Tick {
-	const year = 365 * calc.Day
+func monthTicks(span units.Millis) []report.Tick {
+	const year = 365 * units.Day
 	if span < year/2 {
 		return timeTicks(span)
 	}
 	step := int64(3)
-	for calc.Millis(5*step)*year/12 <= span {
+	for units.Millis(5*step)*year/12 <= span {
 		step *= 2
 	}
 	ticks := []report.Tick{{Label: "Start"}}
-	for months := step; calc.Millis(months)*year/12 <= span; months += step {
+	for months := step; units.Millis(months)*year/12 <= span; months += step {
 		label := fmt.Sprintf("%d mo", months)
 		if months%12 == 0 {
 			label = textfmt.Count(months/12, "year", "years")
 		}
-		ticks = append(ticks, report.Tick{At: 100 * float64(calc.Millis(months)*year/12) / float64(span), Label: label})
+		ticks = append(ticks, report.Tick{At: 100 * float64(units.Millis(months)*year/12) / float64(span), Label: label})
 	}
 	return ticks
 }

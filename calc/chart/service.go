@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Thresholds draws disk usage with a service's thresholds, and the service's deletions below the axis. If one threshold decides, it draws
@@ -118,24 +118,24 @@ func (c *canvas) pennant(class string, moment report.Tick, axis float64) {
 // Gauge is an amount of storage compared with a capacity.
 type Gauge struct {
 	Label    string
-	Parts    []calc.Bytes // drawn side by side
-	Light    bool         // the amount is reserved or added, and not measured usage
-	Moved    calc.Bytes   // parts that start at or above it exist only after a reassignment; 0 for none
-	Capacity calc.Bytes   // 0 if unknown
-	Limit    calc.Bytes   // parts that end above it are highlighted; 0 for none
-	Scale    calc.Bytes   // the amount at the right edge
+	Parts    []units.Bytes // drawn side by side
+	Light    bool          // the amount is reserved or added, and not measured usage
+	Moved    units.Bytes   // parts that start at or above it exist only after a reassignment; 0 for none
+	Capacity units.Bytes   // 0 if unknown
+	Limit    units.Bytes   // parts that end above it are highlighted; 0 for none
+	Scale    units.Bytes   // the amount at the right edge
 }
 
 // Bar draws a gauge as one horizontal bar. Its text has the units of the capacity.
 func Bar(g Gauge) Chart {
 	const height = 26
 	size := format.SizesFor(g.Capacity).Text
-	share := func(b calc.Bytes) float64 { return min(float64(b)/float64(max(g.Scale, 1)), 1) * 100 }
+	share := func(b units.Bytes) float64 { return min(float64(b)/float64(max(g.Scale, 1)), 1) * 100 }
 	var c canvas
 	if g.Capacity > 0 {
 		c.bar("room", report.Bar{Width: share(g.Capacity), Y: .5, Height: height + 1}, 0)
 	}
-	sum, exceeded, moved := calc.Bytes(0), false, false
+	sum, exceeded, moved := units.Bytes(0), false, false
 	for _, part := range g.Parts {
 		class := "part"
 		if exceeded = g.Limit > 0 && sum+part > g.Limit; exceeded {

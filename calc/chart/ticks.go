@@ -5,13 +5,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // polyline returns path data for values of equal intervals, starting from an empty disk.
-func polyline(values []calc.Bytes, y func(calc.Bytes) float64) string {
+func polyline(values []units.Bytes, y func(units.Bytes) float64) string {
 	var b strings.Builder
 	b.WriteString("M0 " + markup(math.Round(10*y(0))))
 	for i, v := range values {
@@ -21,7 +21,7 @@ func polyline(values []calc.Bytes, y func(calc.Bytes) float64) string {
 }
 
 // sizeTicks returns up to six ticks from zero to high, in decimal or binary units.
-func sizeTicks(high calc.Bytes, binary bool, y func(calc.Bytes) float64) []report.Tick {
+func sizeTicks(high units.Bytes, binary bool, y func(units.Bytes) float64) []report.Tick {
 	family := format.Decimal
 	if binary {
 		family = format.Binary
@@ -31,18 +31,18 @@ func sizeTicks(high calc.Bytes, binary bool, y func(calc.Bytes) float64) []repor
 	step := roundStep(float64(high) / unit / 5)
 	ticks := []report.Tick{{At: y(0), Label: "0"}}
 	for n := 1.0; n*step*unit <= float64(high); n++ {
-		ticks = append(ticks, report.Tick{At: y(calc.Bytes(n * step * unit)), Label: markup(n*step) + "\u00a0" + largest.Name})
+		ticks = append(ticks, report.Tick{At: y(units.Bytes(n * step * unit)), Label: markup(n*step) + "\u00a0" + largest.Name})
 	}
 	return ticks
 }
 
 // timeTicks returns up to seven ticks from zero to span, in whole minutes, hours or days.
-func timeTicks(span calc.Millis) (ticks []report.Tick) {
-	unit, name := calc.Day, "d"
-	if span < 3*calc.Hour {
-		unit, name = calc.Minute, "min"
-	} else if span < 3*calc.Day {
-		unit, name = calc.Hour, "h"
+func timeTicks(span units.Millis) (ticks []report.Tick) {
+	unit, name := units.Day, "d"
+	if span < 3*units.Hour {
+		unit, name = units.Minute, "min"
+	} else if span < 3*units.Day {
+		unit, name = units.Hour, "h"
 	}
 	step := max(roundStep(float64(span)/float64(unit)/6), 1)
 	ticks = []report.Tick{{Label: "0"}}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Lanes draws local usage above the time axis and remote usage below it.
@@ -112,7 +112,7 @@ func LaneSegments(f *report.LaneFilm) Chart {
 }
 
 // Orphans draws the orphaned bytes by the time at which all brokers restart, with a cursor at restart.
-func Orphans(curve *report.DanglingCurve, restart calc.Millis) Chart {
+func Orphans(curve *report.DanglingCurve, restart units.Millis) Chart {
 	const top = 8
 	var c canvas
 	bottom := top + curve.Height

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -35,7 +35,7 @@ func (w *writer) open(selector string, attributes ...any) {
 func markup(value any) string {
 	switch v := value.(type) {
 	case string:
-		return html.EscapeString(calc.Printable(v))
+		return html.EscapeString(core.Printable(v))
 	case percent:
 		return markup(float64(v)) + "%"
 	case float64:

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
@@ -34,7 +34,7 @@ const JSONFormat = "partsize-change/1"
 
 // Write returns the change in a format. Only answer.Export says how to undo it, because that needs the topic's files.
 func (c *Change) Write(format Format) Output {
-	if c.Topic == calc.MetadataTopicName && (format == Strimzi || format == Terraform) {
+	if c.Topic == core.MetadataTopicName && (format == Strimzi || format == Terraform) {
 		return c.refuseResource()
 	}
 	rest, metadata := c.splitMetadata()
@@ -85,7 +85,7 @@ func (c *Change) write(format Format) (o Output) {
 		c.reviewTopic(&o)
 	}
 	c.review(&o)
-	if o.Text != "" && c.Topic == calc.MetadataTopicName && format != Properties {
+	if o.Text != "" && c.Topic == core.MetadataTopicName && format != Properties {
 		o.warn("%s", advice.MetadataBeforeRestart)
 	}
 	return o
@@ -104,7 +104,7 @@ func (c *Change) advised(settings []Setting) (all []advice.Setting) {
 func (c *Change) effect() effect.Effect {
 	settings := c.advised(c.Settings)
 	for i := range settings {
-		if c.Topic == calc.MetadataTopicName && settings[i].Key == "retention.ms" {
+		if c.Topic == core.MetadataTopicName && settings[i].Key == "retention.ms" {
 			settings[i].Key = effect.MetadataRetention
 		}
 	}
@@ -112,8 +112,8 @@ func (c *Change) effect() effect.Effect {
 }
 
 func isOfCompaction(c effect.Change) bool {
-	row, _, _ := calc.SettingOf(c.Key)
-	return row.Group == calc.Compacting
+	row, _, _ := core.SettingOf(c.Key)
+	return row.Group == core.Compacting
 }
 
 // consequences returns what the change deletes, and its side effects.
@@ -161,7 +161,7 @@ func (c *Change) reviewTopic(o *Output) {
 	case o.Text == "":
 	case c.Topic == "":
 		o.warn("Replace %s with the name of the topic.", advice.PlaceholderTopic)
-	case calc.CheckTopicName(c.Topic) != nil:
+	case core.CheckTopicName(c.Topic) != nil:
 		o.warn("Kafka rejects this topic name. Use at most 249 letters, digits, periods, underscores and hyphens.")
 	}
 }
@@ -227,7 +227,7 @@ func (c *Change) writeCommand(o *Output) {
 // brokerKey returns the broker setting that supplies a topic setting's default, or "". Of several, it returns the one
 // that takes precedence, which has the topic setting's unit.
 func brokerKey(key string) string {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	switch {
 	case len(row.Inherits) > 0:
 		return row.Inherits[0].Key
@@ -282,7 +282,7 @@ func (c *Change) writeProperties(o *Output) {
 		o.warn("These lines apply to every topic without an override, after the brokers restart. A dynamic broker config takes precedence over them.")
 	}
 	if atCreation != nil {
-		o.warn(creationWarning, textfmt.And(atCreation), calc.MetadataTopicName)
+		o.warn(creationWarning, textfmt.And(atCreation), core.MetadataTopicName)
 	}
 	if slices.Contains(keysOf(c.Settings), "min.insync.replicas") {
 		o.warn("With eligible leader replicas (Kafka 4.1 and later), min.insync.replicas always has a dynamic broker default, so this line has no effect.")
@@ -354,22 +354,22 @@ func (c *Change) writeTerraform(o *Output) {
 	if comment == "" {
 		return
 	}
-	arguments := []calc.Pair{{Key: "name", Value: hclString(c.topicName())}}
+	arguments := []core.Pair{{Key: "name", Value: hclString(c.topicName())}}
 	var missing []string
 	for _, key := range []string{partitionsKey, replicationKey} {
 		if argument, n := strings.ReplaceAll(key, ".", "_"), c.declared(key); n > 0 {
-			arguments = append(arguments, calc.Pair{Key: argument, Value: strconv.FormatInt(n, 10)})
+			arguments = append(arguments, core.Pair{Key: argument, Value: strconv.FormatInt(n, 10)})
 		} else {
 			missing = append(missing, argument)
 		}
 	}
-	var config []calc.Pair
+	var config []core.Pair
 	var removed string
 	for _, s := range c.overrides() {
 		if s.Remove {
 			removed += "  # remove " + s.Key + "\n" //text:no
 		} else {
-			config = append(config, calc.Pair{Key: hclString(s.Key), Value: hclString(s.After)})
+			config = append(config, core.Pair{Key: hclString(s.Key), Value: hclString(s.After)})
 		}
 	}
 	o.Text = fmt.Sprintf("%sresource \"kafka_topic\" %q {\n%s%s", comment, quote.TerraformLabel(c.topicName()), hclArguments("  ", arguments), removed) //text:no
@@ -382,8 +382,8 @@ func (c *Change) writeTerraform(o *Output) {
 	}
 }
 
-func hclArguments(indent string, arguments []calc.Pair) (text string) {
-	longest := slices.MaxFunc(arguments, func(a, b calc.Pair) int { return len(a.Key) - len(b.Key) })
+func hclArguments(indent string, arguments []core.Pair) (text string) {
+	longest := slices.MaxFunc(arguments, func(a, b core.Pair) int { return len(a.Key) - len(b.Key) })
 	for _, a := range arguments {
 		text += fmt.Sprintf("%s%-*s = %s\n", indent, len(longest.Key), a.Key, a.Value)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -29,7 +29,7 @@ func (c *Change) splitMetadata() (rest, metadata *Change) {
 	rest.Settings = slices.Delete(slices.Clone(c.Settings), i, i+1)
 	s := c.Settings[i]
 	s.Key, s.Scope = "retention.ms", TopicScope
-	metadata = &Change{Topic: calc.MetadataTopicName, Settings: []Setting{s}}
+	metadata = &Change{Topic: core.MetadataTopicName, Settings: []Setting{s}}
 	if c.before.IsSet(effect.MetadataRetention) && s.Before != "" {
 		_ = metadata.before.Set(s.Key, s.Before) // it was valid as the property
 	}
@@ -44,16 +44,16 @@ func (c *Change) refuseResource() Output {
 		return o
 	}
 	refusal := Output{}
-	refusal.fail("The change of %s is not included, because Kafka manages that topic. Run: %s", calc.MetadataTopicName, oneLine(o.Text))
+	refusal.fail("The change of %s is not included, because Kafka manages that topic. Run: %s", core.MetadataTopicName, oneLine(o.Text))
 	refusal.Warnings = append(refusal.Warnings, o.Warnings...)
 	return refusal
 }
 
 // propertyOf is [brokerKey] for the topic of the change. A broker default would change all topics but the metadata topic.
 func (c *Change) propertyOf(key string) string {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	switch {
-	case c.Topic != calc.MetadataTopicName || row.Broker:
+	case c.Topic != core.MetadataTopicName || row.Broker:
 		return brokerKey(key)
 	case key == "retention.ms":
 		return effect.MetadataRetention
@@ -65,7 +65,7 @@ func (c *Change) propertyOf(key string) string {
 func (c *Change) reviewCreation(o *Output) {
 	keys := slices.DeleteFunc(keysOf(c.Settings), func(key string) bool { return !onlyAtCreation(key) })
 	if len(keys) > 0 {
-		o.warn(creationWarning, textfmt.And(keys), calc.MetadataTopicName)
+		o.warn(creationWarning, textfmt.And(keys), core.MetadataTopicName)
 	}
 }
 

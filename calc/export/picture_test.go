@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 )
 
@@ -21,7 +21,7 @@ func TestPictureKeepsNamesAsText(t *testing.T) {
 			Texts []string `xml:"text"`
 		}
 		require.NoError(t, xml.Unmarshal([]byte(svg), &parsed))
-		shown := calc.Printable(name)
+		shown := core.Printable(name)
 		assert.Equal(t, shown, parsed.Title)
 		assert.Equal(t, []string{shown, shown}, parsed.Texts)
 		assert.NotRegexp(t, `<script|var\(|light-dark`, svg)

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
@@ -65,7 +65,7 @@ func (c *Count) setting(key string) Setting {
 }
 
 // Settings returns what [Inventory.Apply] sets, in order: kafka.version, what the topic inherits (by broker key), the broker
-// settings that [calc.Input] accepts, and the topic's overrides, partitions and replication.factor. The topic may be nil.
+// settings that [core.Input] accepts, and the topic's overrides, partitions and replication.factor. The topic may be nil.
 func (inv *Inventory) Settings(t *Topic) []Setting {
 	var all []Setting
 	if inv.Version != nil {
@@ -107,7 +107,7 @@ func appendApplicable(all, settings []Setting) []Setting {
 // isOverriddenZero reports whether s is a retention of 0 that a setting in a finer unit overrides. Kafka validates only the
 // retention that applies.
 func isOverriddenZero(s Setting, broker []Setting) bool {
-	row, synonym, _ := calc.SettingOf(s.Key)
+	row, synonym, _ := core.SettingOf(s.Key)
 	if s.Value != "0" || synonym == nil || !synonym.Retention {
 		return false
 	}
@@ -122,15 +122,15 @@ func isOverriddenZero(s Setting, broker []Setting) bool {
 	return false
 }
 
-// applicable reports whether a key of a file is one that [calc.Input] accepts.
+// applicable reports whether a key of a file is one that [core.Input] accepts.
 func applicable(key string) bool {
-	row, _, ok := calc.SettingOf(key)
+	row, _, ok := core.SettingOf(key)
 	return ok && (!row.Own || row.Inherits != nil || sheet.IsWorkload(key))
 }
 
 // Apply sets [Inventory.Settings] on in, and marks the topic's unknown settings so that the answer lists them as assumed.
-// The topic may be nil. Values that are out of bounds are kept; [calc.NewScenario] reports them.
-func (inv *Inventory) Apply(in *calc.Input, t *Topic) {
+// The topic may be nil. Values that are out of bounds are kept; [core.NewScenario] reports them.
+func (inv *Inventory) Apply(in *core.Input, t *Topic) {
 	for _, s := range inv.Settings(t) {
 		_ = in.Set(s.Key, s.Value)
 	}

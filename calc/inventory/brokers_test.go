@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -59,7 +59,7 @@ func TestOneBrokersOverrideDoesNotShortenTheOthers(t *testing.T) {
 			}
 			for _, inv := range []*inventory.Inventory{read, inventory.Read(extracts, inventory.Options{})} {
 				require.NoError(t, inv.Err(), name)
-				var in calc.Input
+				var in core.Input
 				inv.Apply(&in, &inv.Topics[0])
 				ms, _ := in.KafkaValue("retention.ms")
 				bytes, _ := in.KafkaValue("retention.bytes")

@@ -9,9 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -33,11 +34,11 @@ func read(t *testing.T, texts ...string) *inventory.Inventory {
 	return inv
 }
 
-func applied(t *testing.T, inv *inventory.Inventory, name string) calc.Input {
+func applied(t *testing.T, inv *inventory.Inventory, name string) core.Input {
 	t.Helper()
 	topic, err := inv.Topic(name)
 	require.NoError(t, err)
-	in := calc.Defaults()
+	in := core.Defaults()
 	inv.Apply(&in, topic)
 	return in
 }
@@ -119,7 +120,7 @@ func TestInheritedValueGivesWayToTheBroker(t *testing.T) {
 	assert.False(t, own)
 	assert.Equal(t, "2097152", in.Get("log.segment.bytes"))
 
-	use := inventory.Use{Parts: inventory.Topics, Overrides: []calc.Pair{{Key: "log.segment.bytes", Value: "1GiB"}}}
+	use := inventory.Use{Parts: inventory.Topics, Overrides: []core.Pair{{Key: "log.segment.bytes", Value: "1GiB"}}}
 	warnings, _ := read(t, strings.Replace(listing, "retention.ms=1000", "segment.bytes=2097152", 1)).Review(use)
 	assert.Contains(t, fmt.Sprint(warnings), "topic orders lists segment.bytes=2097152, which overrides your log.segment.bytes")
 	warnings, _ = read(t, listing).Review(use)
@@ -128,7 +129,7 @@ func TestInheritedValueGivesWayToTheBroker(t *testing.T) {
 
 func TestOverriddenRetentionOfZeroIsValid(t *testing.T) {
 	t.Parallel()
-	_, err := calc.NewScenario(applied(t, read(t, "log.retention.hours=0\nlog.retention.minutes=10\n"), ""))
+	_, err := core.NewScenario(applied(t, read(t, "log.retention.hours=0\nlog.retention.minutes=10\n"), ""))
 	assert.NoError(t, err)
 }
 
@@ -153,9 +154,9 @@ func TestOverridesResolveProblems(t *testing.T) {
 		{inventory.Use{}, 1},
 		{inventory.Use{Topic: &inv.Topics[0]}, 1},
 		{inventory.Use{Topic: &inv.Topics[1]}, 0},
-		{inventory.Use{Overrides: []calc.Pair{{Key: "retention.ms"}}}, 0},
-		{inventory.Use{Overrides: []calc.Pair{{Key: "a:retention.ms"}}}, 0},
-		{inventory.Use{Overrides: []calc.Pair{{Key: "b:retention.ms"}}}, 1},
+		{inventory.Use{Overrides: []core.Pair{{Key: "retention.ms"}}}, 0},
+		{inventory.Use{Overrides: []core.Pair{{Key: "a:retention.ms"}}}, 0},
+		{inventory.Use{Overrides: []core.Pair{{Key: "b:retention.ms"}}}, 1},
 	} {
 		_, problems := inv.Review(c.use)
 		assert.Len(t, problems, c.want, "%+v", c.use)
@@ -247,7 +248,7 @@ func TestTieredTopicNeedsTieredStorageOnTheBroker(t *testing.T) {
 
 func TestVolumeKeepsItsDeclaredSize(t *testing.T) {
 	t.Parallel()
-	for bytes, want := range map[calc.Bytes]string{1000 * calc.GiB: "1000 GiB", 2 * calc.TiB: "2 TiB", 100e9: "100 GB", 512 * calc.MiB: "512 MiB"} {
+	for bytes, want := range map[units.Bytes]string{1000 * units.GiB: "1000 GiB", 2 * units.TiB: "2 TiB", 100e9: "100 GB", 512 * units.MiB: "512 MiB"} {
 		assert.Equal(t, want, inventory.Volume{Bytes: bytes}.String())
 	}
 }

@@ -3,10 +3,10 @@ package inventory
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // replicaID identifies a replica on a known broker.
@@ -87,12 +87,12 @@ func (m *merger) mergeMeasurements() {
 			n.Effect = kafkaconf.Conflict
 		}
 		m.disagree(n, "topic %s: the throughput %s/s overrides %s/s from %s; files are not added up, so query the sum over all brokers",
-			textfmt.Clip(next.Topic, 80), calc.Bytes(next.BytesPerSecond).Decimal(), calc.Bytes(old.BytesPerSecond).Decimal(), old.File)
+			textfmt.Clip(next.Topic, 80), units.Bytes(next.BytesPerSecond).Decimal(), units.Bytes(old.BytesPerSecond).Decimal(), old.File)
 	})
 }
 
 // replacedMeasurement completes the notice of a measurement that shows some more free space than the one that it replaces.
-func replacedMeasurement(n Notice, old Place, freed calc.Bytes) Notice {
+func replacedMeasurement(n Notice, old Place, freed units.Bytes) Notice {
 	n.Effect, n.Kind, n.Other, n.AtMost = kafkaconf.Harmless, kafkaconf.Override, old, freed
 	if freed > 0 {
 		n.Effect = kafkaconf.Conflict
@@ -101,7 +101,7 @@ func replacedMeasurement(n Notice, old Place, freed calc.Bytes) Notice {
 }
 
 // gain returns by how much a capacity has grown. A capacity of 0 is unknown.
-func gain(old, next calc.Bytes) calc.Bytes {
+func gain(old, next units.Bytes) units.Bytes {
 	if old == 0 {
 		return 0
 	}

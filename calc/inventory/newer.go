@@ -5,13 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file lets a later output of one of Kafka's tools replace an earlier one, for the brokers and topics that both show.
@@ -44,11 +44,11 @@ func (m *merger) dropOlderSizes() {
 		shows[topicIn{s.Place, s.Topic}] = true
 	}
 	replacedBy, kept := map[Place]Place{}, map[Place]bool{}
-	earlier := map[Place]map[string]calc.Bytes{} // by BROKER:PATH
+	earlier := map[Place]map[string]units.Bytes{} // by BROKER:PATH
 	for _, s := range inv.Sizes {
 		if s.Broker != nil && len(listings[dirID{*s.Broker, s.Dir}]) > 1 {
 			if earlier[s.Place] == nil {
-				earlier[s.Place] = map[string]calc.Bytes{}
+				earlier[s.Place] = map[string]units.Bytes{}
 			}
 			dir := newer.Dir(*s.Broker, s.Dir)
 			earlier[s.Place][dir] = intmath.Add(earlier[s.Place][dir], s.Bytes)

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 func TestRunningTopicIsNotRefusedForAnAssumedRetention(t *testing.T) {
@@ -24,14 +24,14 @@ func TestRunningTopicIsNotRefusedForAnAssumedRetention(t *testing.T) {
 		{overrides + "local.retention.bytes=1073741824\n  remote.log.copy.disable=true", "retention.bytes", "1GiB"},
 	} {
 		in := applied(t, read(t, c.text), "")
-		s, err := calc.NewScenario(in)
+		s, err := core.NewScenario(in)
 		require.NoError(t, err, c.text)
 		assumed := s.Assumed()
-		i := slices.IndexFunc(assumed, func(a calc.Assumption) bool { return a.Key == c.key })
+		i := slices.IndexFunc(assumed, func(a core.Assumption) bool { return a.Key == c.key })
 		require.GreaterOrEqual(t, i, 0, c.text)
 		assert.Equal(t, c.want, assumed[i].Value, c.text)
 
-		var again calc.Input
+		var again core.Input
 		for key, value := range maps.Collect(in.Changed()) {
 			require.NoError(t, again.Set(key, value))
 		}
@@ -44,6 +44,6 @@ func TestRunningTopicIsNotRefusedForAnAssumedRetention(t *testing.T) {
 
 func TestDeclaredTopicNeedsItsRetention(t *testing.T) {
 	in := applied(t, read(t, "remote.storage.enable=true\nlocal.retention.ms=1728000000"), "")
-	assert.EqualError(t, calc.ValidateTopic(in), "local.retention.ms=1728000000: is above the default retention.ms=7d, which Kafka rejects; "+
+	assert.EqualError(t, core.ValidateTopic(in), "local.retention.ms=1728000000: is above the default retention.ms=7d, which Kafka rejects; "+
 		"set retention.ms to at least this value, or add the broker configuration")
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -40,7 +40,7 @@ type Use struct {
 	Topic *Topic
 	// Overrides are the user's settings that take precedence over the files, as "key" or "topic:key" with Kafka's keys.
 	// They resolve the problems of those keys.
-	Overrides []calc.Pair
+	Overrides []core.Pair
 }
 
 // Review returns the warnings that the caller must show and the problems that prevent an answer. The warnings name
@@ -81,7 +81,7 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 // replacesColumn reports whether the user has set everything that an unread column seems to have.
 func (use Use) replacesColumn(n Notice) bool {
 	return n.Kind == kafkaconf.UnusedSetting && !slices.ContainsFunc(strings.Split(n.Key, ","), func(key string) bool {
-		return !slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return strings.HasSuffix(":"+key, ":"+p.Key) })
+		return !slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return strings.HasSuffix(":"+key, ":"+p.Key) })
 	})
 }
 
@@ -89,10 +89,10 @@ func (use Use) replacesColumn(n Notice) bool {
 func (inv *Inventory) tieringDisabled(use Use) []Notice {
 	const key = "remote.log.storage.system.enable"
 	_, set := slices.BinarySearchFunc(inv.Broker, key, compareKey)
-	if !inv.CompleteBroker || set || slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return p.Key == key }) {
+	if !inv.CompleteBroker || set || slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == key }) {
 		return nil
 	}
-	at, tiered := Place{}, slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool {
+	at, tiered := Place{}, slices.ContainsFunc(use.Overrides, func(p core.Pair) bool {
 		return names.WithoutTopic(p.Key) == "remote.storage.enable" && strings.EqualFold(p.Value, "true")
 	})
 	for _, t := range inv.topicsOf(use) {
@@ -118,8 +118,8 @@ func (inv *Inventory) topicsOf(use Use) []Topic {
 func (inv *Inventory) shadowed(use Use) (all []Notice) {
 	topics := inv.topicsOf(use)
 	for _, override := range use.Overrides {
-		row, synonym, _ := calc.SettingOf(override.Key)
-		if synonym == nil || slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return p.Key == row.Key }) {
+		row, synonym, _ := core.SettingOf(override.Key)
+		if synonym == nil || slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == row.Key }) {
 			continue
 		}
 		lacksIt := func(t Topic) bool {
@@ -143,7 +143,7 @@ func (inv *Inventory) shadowed(use Use) (all []Notice) {
 
 // resolvedBy reports whether an override replaces the problem's value. An unresolved broker value is also replaced by the
 // topic-level key; a value that Kafka rejects is not, because the broker would not start.
-func (p Problem) resolvedBy(override calc.Pair) bool {
+func (p Problem) resolvedBy(override core.Pair) bool {
 	key := override.Key
 	if topic, rest, scoped := names.CutTopic(key); scoped {
 		if topic != p.Topic {
@@ -154,7 +154,7 @@ func (p Problem) resolvedBy(override calc.Pair) bool {
 	if key == p.Key {
 		return true
 	}
-	row, _, ok := calc.SettingOf(p.Key)
+	row, _, ok := core.SettingOf(p.Key)
 	return p.Unresolved && ok && row.Key == key
 }
 
@@ -178,7 +178,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 	for _, s := range inv.Broker {
 		switch {
 		case isIdentityKey(s.Key) || slices.Contains(internalReplication, s.Key) || use.usesBrokerKey(s.Key):
-		case slices.ContainsFunc(use.Overrides, func(p calc.Pair) bool { return p.Key == s.Key }): // the user has replaced it
+		case slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == s.Key }): // the user has replaced it
 		case applicable(s.Key):
 			add(BrokerSettings, s.File, s.Key)
 		default:

@@ -7,9 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // explanation says why Kafka rejects a value.
@@ -96,8 +97,8 @@ func (f *field) nearestWord(plain string) string {
 	if v, problem := parseValue(f.typ, f.words, strings.Join(words, ",")); problem == "" {
 		return v.String()
 	}
-	in := calc.Defaults()
-	wrong := new(calc.FieldError)
+	in := core.Defaults()
+	wrong := new(units.FieldError)
 	if f.row.Key == "" || !errors.As(in.Set(f.row.Key, plain), &wrong) {
 		return ""
 	}
@@ -110,7 +111,7 @@ func (f *field) nearestWord(plain string) string {
 // wanted describes a valid number.
 func (f *field) wanted() string {
 	switch {
-	case f.row.Kind == calc.KindSize, f.row.Kind == calc.KindDuration:
+	case f.row.Kind == core.KindSize, f.row.Kind == core.KindDuration:
 		return "a whole number of " + f.unit()
 	case f.typ == doubleType:
 		return "a number, such as 0.5"
@@ -123,11 +124,11 @@ func (f *field) wanted() string {
 //text:yes
 func (f *field) unit() string {
 	switch {
-	case f.row.Kind == calc.KindSize:
+	case f.row.Kind == core.KindSize:
 		return "bytes"
-	case f.synonym != nil && f.synonym.Unit == int64(calc.Hour):
+	case f.synonym != nil && f.synonym.Unit == int64(units.Hour):
 		return "hours"
-	case f.synonym != nil && f.synonym.Unit == int64(calc.Minute):
+	case f.synonym != nil && f.synonym.Unit == int64(units.Minute):
 		return "minutes"
 	}
 	return "milliseconds"
@@ -141,11 +142,11 @@ func (f *field) numbersMeant(text string) (meant []string, hasUnit bool) {
 	switch {
 	case f.typ == doubleType:
 		return nil, false
-	case f.row.Kind == calc.KindSize:
+	case f.row.Kind == core.KindSize:
 		if c.Want = figure.Size; strings.ContainsAny(text[len(text)-1:], "kKmMgGtT") {
 			text += "B"
 		}
-	case f.row.Kind == calc.KindDuration:
+	case f.row.Kind == core.KindDuration:
 		if f.synonym != nil {
 			step = max(f.synonym.Unit, 1)
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
@@ -12,13 +12,13 @@ import (
 type field struct {
 	typ     fieldType
 	words   []string
-	row     calc.Setting  // of the table; zero for a key of [clusterFields]
-	synonym *calc.Synonym // set when the key is a broker's from which a topic's setting inherits
+	row     core.Setting  // of the table; zero for a key of [clusterFields]
+	synonym *core.Synonym // set when the key is a broker's from which a topic's setting inherits
 	matters bool          // for disks, placement or the shape of the cluster
 }
 
-func fieldOf(row calc.Setting, synonym *calc.Synonym) field {
-	return field{typeOf(row, synonym), row.Words, row, synonym, row.Group != calc.NoEffect && row.Group != calc.Records}
+func fieldOf(row core.Setting, synonym *core.Synonym) field {
+	return field{typeOf(row, synonym), row.Words, row, synonym, row.Group != core.NoEffect && row.Group != core.Records}
 }
 
 // clusterFields are the broker's settings that matter for disks, placement or the shape of the cluster and are not in the
@@ -85,7 +85,7 @@ func brokerField(key string) (field, bool) {
 	if t, ok := clusterFields[key]; ok {
 		return field{typ: t, matters: true}, true
 	}
-	row, synonym, ok := calc.SettingOf(key)
+	row, synonym, ok := core.SettingOf(key)
 	if !ok || synonym == nil && !row.Broker && !isSharedName(key) {
 		return field{}, false
 	}
@@ -104,8 +104,8 @@ func isSharedName(key string) bool {
 
 // topicField is how a topic's key is read.
 func topicField(key string) (field, bool) {
-	row, synonym, ok := calc.SettingOf(key)
-	if !ok || synonym != nil || row.Own || row.Broker || row.Group == calc.Records && !isSharedName(key) {
+	row, synonym, ok := core.SettingOf(key)
+	if !ok || synonym != nil || row.Own || row.Broker || row.Group == core.Records && !isSharedName(key) {
 		return field{}, false
 	}
 	return fieldOf(row, nil), true
@@ -159,14 +159,14 @@ func similarBrokerKey(key string) string {
 		return plain
 	}
 	// log.segment.ms does not exist, but a topic's segment.ms inherits from log.roll.ms.
-	if row, synonym, ok := calc.SettingOf(strings.TrimPrefix(plain, "log.")); ok && synonym == nil && len(row.Inherits) > 0 && !row.Own {
+	if row, synonym, ok := core.SettingOf(strings.TrimPrefix(plain, "log.")); ok && synonym == nil && len(row.Inherits) > 0 && !row.Own {
 		return row.Inherits[0].Key
 	}
-	near := calc.NearestKey(plain)
+	near := core.NearestKey(plain)
 	if _, ok := brokerField(near); ok {
 		return near
 	}
-	if row, _, ok := calc.SettingOf(near); ok && len(row.Inherits) > 0 && !row.Own {
+	if row, _, ok := core.SettingOf(near); ok && len(row.Inherits) > 0 && !row.Own {
 		return row.Inherits[0].Key
 	}
 	return ""
@@ -181,8 +181,8 @@ func similarTopicKey(key string) string {
 	if _, ok := topicField(plain); ok {
 		return plain
 	}
-	if near := calc.NearestKey(plain); near != "" {
-		row, _, _ := calc.SettingOf(near)
+	if near := core.NearestKey(plain); near != "" {
+		row, _, _ := core.SettingOf(near)
 		if _, ok := topicField(row.Key); ok {
 			return row.Key
 		}

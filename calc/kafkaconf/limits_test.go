@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
@@ -111,16 +111,16 @@ func fuzzFormat(f *testing.F, format Format, seeds ...string) {
 		r, err := Parse(data, Options{Format: format})
 		if err != nil {
 			require.ErrorIs(t, err, ErrFormat)
-			require.Equal(t, calc.Printable(err.Error()), err.Error())
+			require.Equal(t, core.Printable(err.Error()), err.Error())
 			return
 		}
 		_, err = json.Marshal(r.Read)
 		require.NoError(t, err)
 		for _, n := range append(r.Warnings, r.Notes...) {
 			require.Less(t, len(n.Text), 4000)
-			require.Equal(t, calc.Printable(n.Text), n.Text)
+			require.Equal(t, core.Printable(n.Text), n.Text)
 		}
-		in := calc.Defaults()
+		in := core.Defaults()
 		_ = r.Apply(&in, "")
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ListedFile is a regular file in the output of ls -l.
@@ -42,6 +42,6 @@ func ListedFiles(text Text) (all []ListedFile) {
 // ParseListedSize reads a size as ls, du and df print it. A plain number counts blocks of the given size, and si selects powers of
 // 1000 for a size such as 1.5G. step is the value of the last digit of a rounded size, and 0 for an exact one.
 func ParseListedSize(text string, block int64, si bool) (size, step int64, ok bool) {
-	bytes, last, ok := shell.ParseRoundedSize(text, calc.Bytes(block), si)
+	bytes, last, ok := shell.ParseRoundedSize(text, units.Bytes(block), si)
 	return int64(bytes), int64(last), ok
 }

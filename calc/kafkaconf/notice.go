@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Notice is a message about a file. Text is for people; programs use the other fields.
@@ -83,8 +83,8 @@ var growing = []string{
 // EffectOfOverride returns the effect of using one value of a setting in place of another. Both are in Kafka's notation.
 // An empty value stands for one that is not known.
 func EffectOfOverride(key, used, unused string) Effect {
-	row, _, known := calc.SettingOf(key)
-	if used == unused || !known || !row.Followed || row.Group == calc.NoEffect {
+	row, _, known := core.SettingOf(key)
+	if used == unused || !known || !row.Followed || row.Group == core.NoEffect {
 		return Harmless
 	}
 	now, errNow := strconv.ParseInt(used, 10, 64)

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // wrap breaks each line at a column, as a terminal does, or at the last space before it, as a mail program does.
@@ -115,7 +115,7 @@ func TestOrigins(t *testing.T) {
 	require.Len(t, topic.Unknown(), 1, "the whole output would have a line for it")
 	assert.Equal(t, "cleanup.policy", topic.Unknown()[0].Key)
 
-	in := calc.Defaults()
+	in := core.Defaults()
 	require.NoError(t, r.Apply(&in, ""))
 	assert.Equal(t, "3d", in.Get("retention.ms"))
 	_, given := in.Given("remote.storage.enable")
@@ -134,11 +134,11 @@ func TestUnknownSettingsAreAssumed(t *testing.T) {
 		"Dynamic configs for topic t are:\nretention.ms=5\nsegment.ms=5":                                {"retention.bytes", "segment.bytes", "cleanup.policy"},
 		"retention.ms=5": nil,
 	} {
-		in := calc.Defaults()
+		in := core.Defaults()
 		require.NoError(t, parseText(t, text).Apply(&in, ""))
 		var got []string
 		for _, a := range in.Assumed() {
-			if row, _, _ := calc.SettingOf(a.Key); !row.Own {
+			if row, _, _ := core.SettingOf(a.Key); !row.Own {
 				got = append(got, a.Key)
 			}
 		}
@@ -148,9 +148,9 @@ func TestUnknownSettingsAreAssumed(t *testing.T) {
 
 func TestOverriddenZeroRetention(t *testing.T) {
 	t.Parallel()
-	in := calc.Defaults()
+	in := core.Defaults()
 	require.NoError(t, parseText(t, "log.retention.hours=0\nlog.retention.minutes=0\nlog.retention.ms=5000").Apply(&in, ""))
-	assert.NoError(t, calc.ValidateTopic(in))
+	assert.NoError(t, core.ValidateTopic(in))
 	assert.Equal(t, "5s", in.Get("retention.ms"))
 }
 
@@ -159,8 +159,8 @@ func TestStorageKeysAreAccountedFor(t *testing.T) {
 	t.Parallel()
 	keys := []string{"confluent.tier.enable", "confluent.tier.local.hotset.bytes", "confluent.placement.constraints", "redpanda.remote.write",
 		"retention.local.target.ms", "diskless.enable", "offsets.retention.minutes", "log.retention.days", "log_segment_size", "remote.log.msk.disable.policy"}
-	for _, row := range calc.Settings() {
-		if !row.Own && row.Group != calc.NoEffect && row.Group != calc.Records {
+	for _, row := range core.Settings() {
+		if !row.Own && row.Group != core.NoEffect && row.Group != core.Records {
 			keys = append(keys, row.Key)
 		}
 		for _, synonym := range row.Inherits {
@@ -227,6 +227,6 @@ func TestControlCharactersAreEscaped(t *testing.T) {
 	r := parseText(t, "Topic: a\x07\x08\tPartitionCount: \x1bc\tConfigs: retention.ms=\u009b1\n")
 	require.NotEmpty(t, r.Warnings)
 	for _, w := range r.Warnings {
-		assert.Equal(t, calc.Printable(w.Text), w.Text)
+		assert.Equal(t, core.Printable(w.Text), w.Text)
 	}
 }

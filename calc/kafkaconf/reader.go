@@ -8,9 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // reader collects a result. It limits the number of messages, because a large paste can cause millions.
@@ -76,7 +77,7 @@ type (
 )
 
 func (q quoted) String() string  { return Quote(string(q)) }
-func (c clipped) String() string { return calc.Printable(textfmt.Clip(string(c), 80)) }
+func (c clipped) String() string { return core.Printable(textfmt.Clip(string(c), 80)) }
 
 func (r *reader) warn(effect Effect, line int, format string, args ...any) {
 	r.notice(Notice{Line: int64(line), Effect: effect}, format, args...)
@@ -128,7 +129,7 @@ func (r *reader) reject(key, value string) {
 }
 
 // version returns the version whose bounds apply.
-func (r *reader) version() calc.Version { return cmp.Or(r.options.Version, defaultVersion()) }
+func (r *reader) version() units.Version { return cmp.Or(r.options.Version, defaultVersion()) }
 
 func (r *reader) finish() *Result {
 	warnings := r.result.Warnings

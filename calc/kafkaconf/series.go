@@ -7,9 +7,9 @@ import (
 	"io"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // RateUnit is what the rates of a [Series] count.
@@ -24,18 +24,18 @@ const (
 // Series is a partition's write throughput over time, as consecutive pieces without gaps.
 type Series struct {
 	Unit     RateUnit
-	Epoch    calc.Millis // of the first piece, since 1970; 0 if the file's times are relative
-	Absolute bool        // the file has dates, so Epoch is valid
-	Rows     int64       // that were used
+	Epoch    units.Millis // of the first piece, since 1970; 0 if the file's times are relative
+	Absolute bool         // the file has dates, so Epoch is valid
+	Rows     int64        // that were used
 	Pieces   []Piece
 	Notices  []Notice // skipped rows and every interpretation that may be wrong; show them to the user
 }
 
 // Piece is a period and its traffic. Merging rows into pieces preserves the total, which is rounded down once.
 type Piece struct {
-	At     calc.Millis // since the start of the series
-	Length calc.Millis // > 0
-	Amount int64       // records or bytes
+	At     units.Millis // since the start of the series
+	Length units.Millis // > 0
+	Amount int64        // records or bytes
 }
 
 // SeriesOptions controls [ReadSeries]. The zero value is valid.
@@ -88,7 +88,7 @@ type numberedLine struct {
 
 // row is a line that was understood.
 type row struct {
-	time  calc.Millis
+	time  units.Millis
 	value int64 // see [layout.value]
 	line  int64
 }
@@ -103,13 +103,13 @@ type seriesReader struct {
 	window    []row // rows not yet passed to the reducer
 	disorder  bool  // window needs sorting
 	backwards bool  // the file has its newest row first
-	usual     calc.Millis
+	usual     units.Millis
 	flushed   bool
 	last      row // the row passed last, if flushed
 
 	reducer   reducer
 	rows      int64
-	first     calc.Millis
+	first     units.Millis
 	conflicts int64 // rows with the time of another row, and a different value
 	tallies   [kinds]tally
 }
@@ -263,7 +263,7 @@ func (s *seriesReader) measureStep() {
 	if s.usual != 0 {
 		return
 	}
-	steps := make([]calc.Millis, 0, 1000)
+	steps := make([]units.Millis, 0, 1000)
 	for i := 1; i < len(s.window) && len(steps) < cap(steps); i++ {
 		a, b := s.window[i-1].time, s.window[i].time
 		if a != b {
@@ -316,7 +316,7 @@ func (s *seriesReader) pass(rows []row) error {
 	return nil
 }
 
-func (s *seriesReader) addInterval(earlier, later row, length calc.Millis) {
+func (s *seriesReader) addInterval(earlier, later row, length units.Millis) {
 	switch s.layout.measure {
 	case measureRate:
 		s.reducer.add(length, earlier.value, length)
@@ -339,7 +339,7 @@ func (s *seriesReader) addLastRow(r row) {
 	}
 }
 
-const maxSeriesSpan = 1000 * 365 * calc.Day
+const maxSeriesSpan = 1000 * 365 * units.Day
 
 // finish passes on the remaining rows and builds the series.
 func (s *seriesReader) finish() (*Series, error) {
@@ -395,7 +395,7 @@ func (s *Series) Total() int64 {
 }
 
 // Length is the time from the first row to the end of the last.
-func (s *Series) Length() calc.Millis {
+func (s *Series) Length() units.Millis {
 	last := s.Pieces[len(s.Pieces)-1]
 	return last.At + last.Length
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -20,7 +20,7 @@ func readSeries(t *testing.T, text string) *Series {
 	t.Helper()
 	s, err := ReadSeries(strings.NewReader(text), SeriesOptions{})
 	require.NoError(t, err)
-	at := calc.Millis(0)
+	at := units.Millis(0)
 	for _, p := range s.Pieces { // the invariant of Series
 		require.Equal(t, at, p.At)
 		require.Positive(t, p.Length)
@@ -253,7 +253,7 @@ func FuzzReadSeries(f *testing.F) {
 		if err != nil {
 			return
 		}
-		at := calc.Millis(0)
+		at := units.Millis(0)
 		for _, p := range s.Pieces {
 			if p.At != at || p.Length <= 0 || p.Amount < 0 {
 				t.Fatalf("pieces %v", s.Pieces)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // export writes a header and two rows.
@@ -19,7 +19,7 @@ func export(header, first, second string) string {
 // Every export means 2 MB/s for one hour, and then 1 MB/s for one hour. A reading that may be wrong has a notice.
 func TestSeriesExports(t *testing.T) {
 	t.Parallel()
-	want := []Piece{{0, calc.Hour, 7_200_000_000}, {calc.Hour, calc.Hour, 3_600_000_000}}
+	want := []Piece{{0, units.Hour, 7_200_000_000}, {units.Hour, units.Hour, 3_600_000_000}}
 	const third = "2026-04-14 02:00:00,"
 	for _, c := range []struct{ name, text, notice string }{
 		{"Grafana", "\ufeffsep=,\r\n" + export(`"Time","inbound"`, "2 MB/s", "1000 kB/s"), ""},
@@ -81,7 +81,7 @@ func TestSeriesExports(t *testing.T) {
 func TestSeriesCounterRestart(t *testing.T) {
 	t.Parallel()
 	s := readSeries(t, "time,MessagesInPerSec.Count\n0h,5000\n1h,5700\n2h,300\n3h,400\n")
-	assert.Equal(t, []Piece{{0, calc.Hour, 700}, {calc.Hour, calc.Hour, 300}, {2 * calc.Hour, calc.Hour, 100}}, s.Pieces)
+	assert.Equal(t, []Piece{{0, units.Hour, 700}, {units.Hour, units.Hour, 300}, {2 * units.Hour, units.Hour, 100}}, s.Pieces)
 	assert.Contains(t, texts(s.Notices), "line 4: the counter decreases")
 }
 
@@ -139,7 +139,7 @@ func TestSeriesDateOrderAfterTheSample(t *testing.T) {
 			fmt.Fprintf(&b, "%s,1\n", start.Add(time.Duration(i)*time.Minute).Format(layout))
 		}
 		s := readSeries(t, b.String())
-		assert.Equal(t, 3*calc.Day, s.Length(), layout)
-		assert.Equal(t, calc.Millis(start.UnixMilli()), s.Epoch, layout)
+		assert.Equal(t, 3*units.Day, s.Length(), layout)
+		assert.Equal(t, units.Millis(start.UnixMilli()), s.Epoch, layout)
 	}
 }

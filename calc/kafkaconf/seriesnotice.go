@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // kind is a kind of problem with a row of a traffic series.
@@ -61,7 +61,7 @@ func (s *seriesReader) rowNotices(from kind) []Notice {
 	say(Incomplete, kindRate, "skipped a row: %s is not a valid rate", quoted(sample(kindRate)))
 	say(Incomplete, kindTime, "skipped a row: it has no time in the format of the other rows, such as 2026-04-14 09:00:00")
 	say(Incomplete, kindShort, "skipped a row with too few columns")
-	say(Incomplete, kindLong, "skipped a row that is longer than %s", calc.Bytes(seriesLineLimit))
+	say(Incomplete, kindLong, "skipped a row that is longer than %s", units.Bytes(seriesLineLimit))
 	return out
 }
 

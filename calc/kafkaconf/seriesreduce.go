@@ -5,19 +5,19 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // reducer merges neighbouring rows until no more than limit pieces are left, keeping every total.
 type reducer struct {
 	limit  int
-	width  calc.Millis // pieces are merged while they are no longer than this together; 0: only equal rates are merged
+	width  units.Millis // pieces are merged while they are no longer than this together; 0: only equal rates are merged
 	pieces []rawPiece
 }
 
 // rawPiece is a piece whose amount is the sum of rate times length, as a 128-bit number.
 type rawPiece struct {
-	length calc.Millis
+	length units.Millis
 	rate   int64 // of the whole piece, or -1 if the rate varies or is not a whole number
 	hi, lo uint64
 }
@@ -33,7 +33,7 @@ func (p *rawPiece) join(q rawPiece) {
 }
 
 // add appends a piece of the given length whose amount is value times weight. For a rate, the weight is the length.
-func (r *reducer) add(length calc.Millis, value int64, weight calc.Millis) {
+func (r *reducer) add(length units.Millis, value int64, weight units.Millis) {
 	next := rawPiece{length: length, rate: -1}
 	next.hi, next.lo = bits.Mul64(uint64(value), uint64(weight))
 	if next.hi < uint64(length) {
@@ -84,7 +84,7 @@ func (r *reducer) finish(divisor uint64, backwards bool) (pieces []Piece, ok boo
 	if backwards {
 		slices.Reverse(r.pieces)
 	}
-	at := calc.Millis(0)
+	at := units.Millis(0)
 	rest := uint64(0)
 	total := int64(0)
 	for _, p := range r.pieces {

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // timeKind is how a file writes its times.
@@ -38,21 +38,21 @@ const (
 type clock struct {
 	kind    timeKind
 	name    string
-	unit    calc.Millis // of plain numbers; 0 if the header names none
-	numbers bool        // a plain number was read as a relative time
-	mark    byte        // the decimal separator that the column proves, or 0
-	err     error       // the dates are ambiguous
+	unit    units.Millis // of plain numbers; 0 if the header names none
+	numbers bool         // a plain number was read as a relative time
+	mark    byte         // the decimal separator that the column proves, or 0
+	err     error        // the dates are ambiguous
 
 	order     dateOrder
 	guessed   bool // the first date is valid in both orders
 	firstDate string
-	shift     calc.Millis // added to dates after a late decision on the order, to keep the earlier rows in place
-	lastDate  string      // caches lastDay
-	lastDay   calc.Millis
+	shift     units.Millis // added to dates after a late decision on the order, to keep the earlier rows in place
+	lastDate  string       // caches lastDay
+	lastDay   units.Millis
 
 	// For times of day without a date.
 	started              bool
-	previous, step, days calc.Millis
+	previous, step, days units.Millis
 }
 
 func (c *clock) absolute() bool { return c.kind != timeRelative }
@@ -116,7 +116,7 @@ func (c *clock) infer(name string, cells []string, delimiter byte) error {
 var bracketedWord = regexp.MustCompile(`[(\[] *(\w+) *[)\]]`)
 
 // unitOfTimes returns the unit in the name of a column of times, or 0. One in brackets comes first, and "time of day" has none.
-func unitOfTimes(name string) (unit calc.Millis) {
+func unitOfTimes(name string) (unit units.Millis) {
 	if m := bracketedWord.FindStringSubmatch(name); m != nil {
 		unit = timeUnit(splitWords(m[1]).at(0))
 	}
@@ -154,7 +154,7 @@ func hasSerialStep(cells []string) bool {
 // inferOrder chooses the order of day and month in which more dates are valid, or else the series is shorter.
 func (c *clock) inferOrder(cells []string) {
 	var valid [yearFirst + 1]int
-	var low, high [yearFirst + 1]calc.Millis
+	var low, high [yearFirst + 1]units.Millis
 	for _, cell := range cells {
 		s, _ := splitTimestamp(cell)
 		c.firstDate = cmp.Or(c.firstDate, s.date)
@@ -187,7 +187,7 @@ func (c *clock) inferOrder(cells []string) {
 }
 
 // read returns the time of a row in milliseconds.
-func (c *clock) read(cell string) (calc.Millis, bool) {
+func (c *clock) read(cell string) (units.Millis, bool) {
 	switch c.kind {
 	case timeDate:
 		return c.readDate(cell)
@@ -212,29 +212,29 @@ func (c *clock) read(cell string) (calc.Millis, bool) {
 		}
 	case timeSerial:
 		const daysBefore1970 = 25569
-		at, ok = number.Times(int64(calc.Day), 1)
-		at = (at+500)/1000*1000 - daysBefore1970*int64(calc.Day)
+		at, ok = number.Times(int64(units.Day), 1)
+		at = (at+500)/1000*1000 - daysBefore1970*int64(units.Day)
 	default:
 		c.numbers = true
-		at, ok = number.Times(int64(cmp.Or(c.unit, calc.Second)), 1)
+		at, ok = number.Times(int64(cmp.Or(c.unit, units.Second)), 1)
 	}
-	return calc.Millis(at), ok && at < 1<<60
+	return units.Millis(at), ok && at < 1<<60
 }
 
 // pastMidnight moves a time of day to the next day if it follows the previous row within an hour or the previous step.
-func (c *clock) pastMidnight(at calc.Millis) calc.Millis {
+func (c *clock) pastMidnight(at units.Millis) units.Millis {
 	at += c.days
-	if step := at + calc.Day - c.previous; at < c.previous && step > 0 && step <= max(c.step, calc.Hour) {
-		at, c.days = at+calc.Day, c.days+calc.Day
+	if step := at + units.Day - c.previous; at < c.previous && step > 0 && step <= max(c.step, units.Hour) {
+		at, c.days = at+units.Day, c.days+units.Day
 	}
 	if c.started {
-		c.step = min(at-c.previous, 12*calc.Hour)
+		c.step = min(at-c.previous, 12*units.Hour)
 	}
 	c.previous, c.started = at, true
 	return at
 }
 
-func (c *clock) readDate(cell string) (calc.Millis, bool) {
+func (c *clock) readDate(cell string) (units.Millis, bool) {
 	s, ok := splitTimestamp(cell)
 	if !ok || s.date == "" {
 		return 0, false
@@ -264,7 +264,7 @@ func (c *clock) decideOrder(second string) {
 }
 
 // notices lists the readings that may be wrong.
-func (c *clock) notices(step calc.Millis) []Notice {
+func (c *clock) notices(step units.Millis) []Notice {
 	var text string
 	switch {
 	case c.guessed && c.order == dayFirst:
@@ -275,7 +275,7 @@ func (c *clock) notices(step calc.Millis) []Notice {
 		text = "the times have no date; those after midnight are read as the next day"
 	case c.kind == timeSerial:
 		text = "the times are read as spreadsheet dates (days since 1900); if they are seconds, name the column time_s"
-	case c.numbers && c.unit == 0 && (step < 10*calc.Second || c.name != "" && !isTimeName(c.name)):
+	case c.numbers && c.unit == 0 && (step < 10*units.Second || c.name != "" && !isTimeName(c.name)):
 		text = "the times have no unit and are read as seconds; for another unit, name the column minutes, hours or days"
 	default:
 		return nil
@@ -312,17 +312,17 @@ func parseTimeNumber(cell string, ofColumn byte) (figure.Number, bool) {
 	return d, ok && rest == ""
 }
 
-func parseCompactDate(cell string) (calc.Millis, bool) {
+func parseCompactDate(cell string) (units.Millis, bool) {
 	const layout = "20060102150405"
 	if n := len(cell); n < 8 || n > len(layout) || n%2 != 0 || !strings.HasPrefix(cell, "20") {
 		return 0, false
 	}
 	t, err := time.Parse(layout[:len(cell)], cell)
-	return calc.Millis(t.UnixMilli()), err == nil
+	return units.Millis(t.UnixMilli()), err == nil
 }
 
 // parseRelative reads a duration or a time of day.
-func parseRelative(cell string) (calc.Millis, bool) {
+func parseRelative(cell string) (units.Millis, bool) {
 	if s, ok := splitTimestamp(cell); ok && s.date == "" {
 		return s.sinceMidnight, true
 	}
@@ -330,7 +330,7 @@ func parseRelative(cell string) (calc.Millis, bool) {
 }
 
 // parseSpan reads numbers with units, such as 1d12h, 90m or 1500ms.
-func parseSpan(cell string) (calc.Millis, bool) {
+func parseSpan(cell string) (units.Millis, bool) {
 	if cell == "" || len(cell) > 40 {
 		return 0, false
 	}
@@ -346,13 +346,13 @@ func parseSpan(cell string) (calc.Millis, bool) {
 		}
 		total, cell = total+part, strings.TrimLeft(rest[end:], " ")
 	}
-	return calc.Millis(total), true
+	return units.Millis(total), true
 }
 
 // timestamp is a date that is not parsed yet, and a time of day in UTC.
 type timestamp struct {
 	date          string
-	sinceMidnight calc.Millis
+	sinceMidnight units.Millis
 }
 
 // splitTimestamp reads the time of day and the zone after a date. Either the date or the time may be missing.
@@ -367,14 +367,14 @@ func splitTimestamp(cell string) (s timestamp, ok bool) {
 		s.date = s.date[:n-1]
 	}
 	suffix := strings.TrimLeft(cell[start:], "0123456789:.,")
-	if s.sinceMidnight, ok = parseClock(cell[start : len(cell)-len(suffix)]); !ok || s.date != "" && s.sinceMidnight > calc.Day+calc.Second {
+	if s.sinceMidnight, ok = parseClock(cell[start : len(cell)-len(suffix)]); !ok || s.date != "" && s.sinceMidnight > units.Day+units.Second {
 		return s, false
 	}
 	suffix = strings.ToUpper(strings.TrimSpace(suffix))
 	if strings.HasPrefix(suffix, "AM") || strings.HasPrefix(suffix, "PM") {
-		s.sinceMidnight %= 12 * calc.Hour
+		s.sinceMidnight %= 12 * units.Hour
 		if suffix[0] == 'P' {
-			s.sinceMidnight += 12 * calc.Hour
+			s.sinceMidnight += 12 * units.Hour
 		}
 		suffix = strings.TrimSpace(suffix[2:])
 	}
@@ -384,7 +384,7 @@ func splitTimestamp(cell string) (s timestamp, ok bool) {
 }
 
 // parseClock reads hours, minutes and optional seconds. Unlike package time, it accepts elapsed times such as 36:00.
-func parseClock(text string) (calc.Millis, bool) {
+func parseClock(text string) (units.Millis, bool) {
 	hours, rest, _ := strings.Cut(text, ":")
 	minutes, seconds, _ := strings.Cut(rest, ":")
 	seconds, fraction, _ := strings.Cut(strings.Replace(seconds, ",", ".", 1), ".")
@@ -393,11 +393,11 @@ func parseClock(text string) (calc.Millis, bool) {
 	}
 	m, s := parseDigits(minutes), parseDigits("0"+seconds)
 	millis := parseDigits((fraction + "000")[:3])
-	return calc.Millis(((parseDigits(hours)*60+m)*60+s)*1000 + millis), m < 60 && s <= 60
+	return units.Millis(((parseDigits(hours)*60+m)*60+s)*1000 + millis), m < 60 && s <= 60
 }
 
 // parseZone reads an offset such as +01:00, +0100 UTC or GMT+1. A name without an offset counts as UTC.
-func parseZone(zone string) (calc.Millis, bool) {
+func parseZone(zone string) (units.Millis, bool) {
 	const letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ ()"
 	offset := strings.Trim(zone, letters)
 	if offset == "" {
@@ -410,7 +410,7 @@ func parseZone(zone string) (calc.Millis, bool) {
 		if len(layout) == len(offset) {
 			t, err := time.Parse(layout, offset)
 			_, seconds := t.Zone()
-			return calc.Millis(seconds) * calc.Second, err == nil
+			return units.Millis(seconds) * units.Second, err == nil
 		}
 	}
 	return 0, false
@@ -434,7 +434,7 @@ func hasOrder(date string) bool {
 }
 
 // parseDate returns midnight UTC of a date. Numbers separated by dots never have the month first.
-func parseDate(date string, order dateOrder) (calc.Millis, bool) {
+func parseDate(date string, order dateOrder) (units.Millis, bool) {
 	text := dateSeparators.Replace(date)
 	if n := strings.Count(text, " "); n < 2 || n > 3 {
 		return 0, false
@@ -448,7 +448,7 @@ func parseDate(date string, order dateOrder) (calc.Millis, bool) {
 	for _, layouts := range [][]string{unambiguousDates, ordered} {
 		for _, layout := range layouts {
 			if t, err := time.Parse(layout, text); err == nil {
-				return calc.Millis(t.UnixMilli()), true
+				return units.Millis(t.UnixMilli()), true
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // readTimes reads a series from the cells of its time column, the first of which is the name.
@@ -16,18 +16,18 @@ func readTimes(column string) (*Series, error) {
 }
 
 func TestSeriesTimesFollowTheirColumn(t *testing.T) {
-	for column, want := range map[string]calc.Millis{
-		"days|0,750|0,875|1,000|1,125":                      12 * calc.Hour,
-		"seconds|0|500|1,000|1,500":                         2000 * calc.Second,
-		"elapsed_ms|172800000|259200000":                    2 * calc.Day,
-		"timestamp_ms|1776124800000|1776211200000":          2 * calc.Day,
-		"timestamp|1776124800|1776211200":                   2 * calc.Day,
-		"Time of day (h)|0|1|2":                             3 * calc.Hour,
-		"hour of day|0|1|2":                                 3 * calc.Hour,
-		"day of week|0|1|2":                                 3 * calc.Day,
-		"date|4/1/26|4/2/26|4/3/26":                         3 * calc.Day,
-		"date|30.04.26|01.05.26|02.05.26":                   3 * calc.Day,
-		"date|14/04/26 00:00|14/04/26 12:00|15/04/26 00:00": 36 * calc.Hour,
+	for column, want := range map[string]units.Millis{
+		"days|0,750|0,875|1,000|1,125":                      12 * units.Hour,
+		"seconds|0|500|1,000|1,500":                         2000 * units.Second,
+		"elapsed_ms|172800000|259200000":                    2 * units.Day,
+		"timestamp_ms|1776124800000|1776211200000":          2 * units.Day,
+		"timestamp|1776124800|1776211200":                   2 * units.Day,
+		"Time of day (h)|0|1|2":                             3 * units.Hour,
+		"hour of day|0|1|2":                                 3 * units.Hour,
+		"day of week|0|1|2":                                 3 * units.Day,
+		"date|4/1/26|4/2/26|4/3/26":                         3 * units.Day,
+		"date|30.04.26|01.05.26|02.05.26":                   3 * units.Day,
+		"date|14/04/26 00:00|14/04/26 12:00|15/04/26 00:00": 36 * units.Hour,
 	} {
 		if s, err := readTimes(column); assert.NoError(t, err, column) {
 			assert.Equal(t, want, s.Length(), column)

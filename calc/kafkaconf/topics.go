@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -61,7 +61,7 @@ func (d *describeReader) topicRecord(fields map[string]string, line string, numb
 	if _, listed := fields["Configs"]; listed && len(t.Config) > 0 {
 		d.listedAgain[d.topic] = number
 	}
-	if _, ok := calc.ParseTopicID(fields["TopicId"]); ok {
+	if _, ok := core.ParseTopicID(fields["TopicId"]); ok {
 		t.ID = fields["TopicId"]
 	}
 	for _, f := range []struct {

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The files in testdata/versions are the output of kafka-configs.sh --describe --all, recorded from brokers with
@@ -19,18 +20,18 @@ func TestDescribeAllOfEachVersion(t *testing.T) {
 		"2.8.2-broker": "2.8", "3.3.2-broker": "3.3", "3.9.1-broker": "3.9", "4.4.0-broker": "4.4",
 	} {
 		data := readFile(t, "testdata/versions/"+file+".txt")
-		for _, selected := range []calc.Version{0, calc.V2_8, 30500, calc.V4_3, calc.V4_4} {
+		for _, selected := range []units.Version{0, units.V2_8, 30500, units.V4_3, units.V4_4} {
 			r, err := Parse(data, Options{Version: selected})
 			require.NoError(t, err, file)
 			assert.Empty(t, r.Warnings, file)
-			var in calc.Input
+			var in core.Input
 			if selected == 0 {
 				assert.Equal(t, want, r.KafkaVersion, file)
 			} else {
 				require.NoError(t, in.Set("kafka.version", selected.String()))
 			}
 			require.NoError(t, r.Apply(&in, ""))
-			_, err = calc.NewScenario(in)
+			_, err = core.NewScenario(in)
 			assert.NoError(t, err, "%s as Kafka %s", file, selected)
 			assert.Equal(t, "3d", in.Get("retention.ms"), file)
 		}
@@ -58,9 +59,9 @@ func TestVersionFromReportedValues(t *testing.T) {
 		r, err := Parse([]byte(text), Options{})
 		require.NoError(t, err, text)
 		assert.Equal(t, want, r.KafkaVersion, text)
-		var in calc.Input
+		var in core.Input
 		require.NoError(t, r.Apply(&in, ""))
-		assert.NoError(t, calc.ValidateTopic(in), text)
+		assert.NoError(t, core.ValidateTopic(in), text)
 	}
 }
 

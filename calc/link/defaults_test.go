@@ -9,14 +9,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
 
 // defaults returns one line for each value that a link leaves out.
 func defaults() (lines []string) {
-	for _, s := range calc.Settings() {
+	for _, s := range core.Settings() {
 		lines = append(lines, fmt.Sprintf("setting %s=%s", s.Key, s.Default))
 		for _, older := range s.Older {
 			lines = append(lines, fmt.Sprintf("setting before %s %s=%s", older.Before, s.Key, older.Default))

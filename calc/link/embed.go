@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Parameters that only an embedded page has. Its View parameter may also list parts.
@@ -102,7 +102,7 @@ func (e *Embed) addParts(names string) {
 // lock locks settings. A broker's key locks the topic setting that inherits from it.
 func (e *Embed) lock(keys string) {
 	for key := range strings.SplitSeq(keys, ",") {
-		if row, _, ok := calc.SettingOf(key); ok {
+		if row, _, ok := core.SettingOf(key); ok {
 			e.Locked = append(e.Locked, row.Key)
 		} else if key == ClusterBrokers || key == ClusterSize { // fields of the Cluster view's card
 			e.Locked = append(e.Locked, key)

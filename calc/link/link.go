@@ -12,7 +12,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -31,7 +31,7 @@ const (
 
 // State is the content of a link. Invalid values and unknown keys are kept.
 type State struct {
-	Settings calc.Input
+	Settings core.Input
 	Options  Pairs
 }
 
@@ -111,7 +111,7 @@ func decode(fragment string) (pairs Pairs, from int, problems []string) {
 				complain("This link has version %d, but this page reads version %d. Reload to update the page.", n, version)
 			}
 		default:
-			pairs = append(pairs, calc.Pair{Key: key, Value: value})
+			pairs = append(pairs, core.Pair{Key: key, Value: value})
 		}
 	}
 	return pairs, from, problems
@@ -121,25 +121,25 @@ func decode(fragment string) (pairs Pairs, from int, problems []string) {
 // for the inputs that are otherwise listed as assumed, when a service has its own defaults or a plan
 // has a value for all topics, and for a retention, whose absence selects the topic to solve for.
 func (s State) KeepsDefault(key string) bool {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	return row.Own || key == "partitions" || key == "replication.factor" || s.Options.Get(Service) != "" ||
 		slices.Contains(strings.Split(s.Options.Get(Unknown), ","), key) ||
 		Decode(s.Options.Get(allTopics)).Get(key) != "" ||
 		s.Options.Get(SolveFor) == "retention" && (key == "retention.ms" || key == "local.retention.ms")
 }
 
-var settings = calc.Settings()
+var settings = core.Settings()
 
 // Pairs returns the settings that the link must contain.
 func (s State) Pairs() (pairs Pairs) {
 	listed := map[string]bool{}
 	for key, value := range s.Settings.Changed() {
-		pairs, listed[key] = append(pairs, calc.Pair{Key: key, Value: value}), true
+		pairs, listed[key] = append(pairs, core.Pair{Key: key, Value: value}), true
 	}
 	for i := range settings {
 		key := settings[i].Key
 		if value, given := s.Settings.Given(key); given && !listed[key] && s.KeepsDefault(key) {
-			pairs = append(pairs, calc.Pair{Key: key, Value: value})
+			pairs = append(pairs, core.Pair{Key: key, Value: value})
 		}
 	}
 	return pairs
@@ -152,7 +152,7 @@ func (s State) Entered() Pairs {
 	for i := range settings {
 		key := settings[i].Key
 		if value, given := s.Settings.Given(key); given && len(pairs.Only(key)) == 0 {
-			pairs = append(pairs, calc.Pair{Key: key, Value: value})
+			pairs = append(pairs, core.Pair{Key: key, Value: value})
 		}
 	}
 	return pairs
@@ -169,16 +169,16 @@ type Contents struct {
 const UnknownReason = "The pasted files do not show this setting, so Kafka's default is used."
 
 // MarkUnknown marks the settings that the source of a pasted topic did not show. origins are its [PasteKeys].
-func MarkUnknown(in *calc.Input, origins Pairs) {
+func MarkUnknown(in *core.Input, origins Pairs) {
 	for key := range strings.SplitSeq(origins.Get(Unknown), ",") {
 		in.MarkUnknown(key, UnknownReason)
 	}
 }
 
 // Input returns the input with the given settings.
-func Input(settings Pairs) (in calc.Input) {
+func Input(settings Pairs) (in core.Input) {
 	for _, p := range settings {
-		_ = in.Set(p.Key, p.Value) // calc.NewScenario reports invalid values
+		_ = in.Set(p.Key, p.Value) // core.NewScenario reports invalid values
 	}
 	return in
 }
@@ -244,4 +244,4 @@ func unescape(text string) (string, bool) {
 }
 
 // quote prepares a part of a link for a message.
-func quote(text string) string { return calc.Printable(textfmt.Clip(text, 40)) }
+func quote(text string) string { return core.Printable(textfmt.Clip(text, 40)) }

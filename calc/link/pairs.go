@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Pairs is an ordered list of keys and values. Its methods never modify the receiver.
-type Pairs []calc.Pair
+type Pairs []core.Pair
 
 // Get returns the value of key, or "".
 func (p Pairs) Get(key string) string {
@@ -37,7 +37,7 @@ func (p Pairs) With(key, value string) Pairs {
 	case value == "":
 		return p.Without(key)
 	case i < 0:
-		return append(slices.Clip(p), calc.Pair{Key: key, Value: value})
+		return append(slices.Clip(p), core.Pair{Key: key, Value: value})
 	default:
 		p = slices.Clone(p)
 		p[i].Value = value
@@ -61,5 +61,5 @@ func (p Pairs) filter(keys []string, keep bool) (result Pairs) {
 }
 
 func (p Pairs) index(key string) int {
-	return slices.IndexFunc(p, func(pair calc.Pair) bool { return pair.Key == key })
+	return slices.IndexFunc(p, func(pair core.Pair) bool { return pair.Key == key })
 }

@@ -6,30 +6,31 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/serviceoption"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Reading is a setting with its key, and its value in plain notation.
 type Reading struct {
 	Key, Value string
 	Doubt      string    // a clause with both meanings of an ambiguous text, or ""
-	Other      calc.Pair // the meaning that was not used
+	Other      core.Pair // the meaning that was not used
 }
 
 // ReadSetting reads a setting as people write it. The name is a key, or a usual name with an optional unit, such as "rf" or
-// "Messages/s". The error is a [*calc.FieldError].
+// "Messages/s". The error is a [*units.FieldError].
 func ReadSetting(name, text string) (Reading, error) {
 	r, err := notation.Read(provider.KafkasName(name), text)
 	if err != nil {
 		return Reading{}, err
 	}
 	if r.Key == names.Topics {
-		return Reading{}, &calc.FieldError{Key: name, Value: text, Problem: "is not a setting", Hint: "add a row for each topic"}
+		return Reading{}, &units.FieldError{Key: name, Value: text, Problem: "is not a setting", Hint: "add a row for each topic"}
 	}
 	if key := notation.RealKey(name, r.Key); key != "" {
 		r.Doubt = cmp.Or(r.Doubt, notation.IgnoredText(name, key))
@@ -65,14 +66,14 @@ func WithKeys(pairs Pairs) Pairs {
 		if name == diskGrowth { // its question reads any notation, so the form can show it as it was typed
 			continue
 		}
-		if row, _, _ := calc.SettingOf(name); row.Kind == calc.KindFlag { // a link has only true and false
+		if row, _, _ := core.SettingOf(name); row.Kind == core.KindFlag { // a link has only true and false
 			continue
 		}
 		r, err := notation.Read(name, p.Value)
 		if err != nil || !notation.IsKey(r.Key) {
 			continue
 		}
-		if r.Pair != p && new(calc.Input).Set(name, p.Value) != nil {
+		if r.Pair != p && new(core.Input).Set(name, p.Value) != nil {
 			read[i] = r.Pair
 		}
 		isAverage = isAverage || r.IsAverageThroughput() && name != r.Key
@@ -91,7 +92,7 @@ func WithKeys(pairs Pairs) Pairs {
 
 // withPeakRate replaces a peak such as 3x by its rate. A link has the partition count, so its throughput may be per partition.
 func withPeakRate(pairs Pairs) Pairs {
-	if i := slices.IndexFunc(pairs, func(p calc.Pair) bool { return p.Key == "topic.peak" }); i >= 0 && len(pairs.Only("produce", "topic.produce")) > 0 {
+	if i := slices.IndexFunc(pairs, func(p core.Pair) bool { return p.Key == "topic.peak" }); i >= 0 && len(pairs.Only("produce", "topic.produce")) > 0 {
 		rate := cmp.Or(pairs.Get("topic.produce"), TopicThroughput(Input(pairs.Only("produce", "partitions", "num.partitions"))))
 		pairs[i] = notation.WithPeakRates(Pairs{pairs[i], {Key: "topic.produce", Value: rate}})[0]
 	}
@@ -100,7 +101,7 @@ func withPeakRate(pairs Pairs) Pairs {
 
 // yieldsToName reports whether an option is the usual name of the write throughput. A stored link may have one that is left from
 // another service.
-func yieldsToName(pairs Pairs, option calc.Pair, service string) bool {
+func yieldsToName(pairs Pairs, option core.Pair, service string) bool {
 	if option.Key != "throughput" || slices.ContainsFunc(pairs.Without(option.Key), notation.IsLoad) {
 		return false
 	}
@@ -111,7 +112,7 @@ func yieldsToName(pairs Pairs, option calc.Pair, service string) bool {
 
 // Ambiguous returns the problem of a name such as disk.usage, which can be the usage limit or today's level, or else nil. Only a setting
 // that somebody has just typed is refused. A stored one sets the limit.
-func Ambiguous(p calc.Pair) *calc.FieldError {
+func Ambiguous(p core.Pair) *units.FieldError {
 	r, err := notation.Read(p.Key, p.Value)
 	if err != nil || !notation.NeedsReading(p.Key) || !notation.MayMeanToday(p.Key, r.Key) {
 		return nil
@@ -120,6 +121,6 @@ func Ambiguous(p calc.Pair) *calc.FieldError {
 	if !strings.HasSuffix(share, "%") { // disk.used needs the unit
 		share = textfmt.Decimal(r.Figure.Value, 2) + "%"
 	}
-	return &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "can be the usage limit or today's level",
+	return &units.FieldError{Key: p.Key, Value: p.Value, Problem: "can be the usage limit or today's level",
 		Hint: fmt.Sprintf("use max.disk.usage=%[1]s for the limit, or disk.used=%[1]s for today's level", share)}
 }

@@ -6,10 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A scenario is a main topic, which the settings describe, the further topics of [MoreList], the
@@ -23,17 +24,17 @@ var sharedKeys = []string{
 
 // IsTopicSetting reports whether a setting describes only the main topic. Further topics inherit the others.
 func IsTopicSetting(key string) bool {
-	row, synonym, known := calc.SettingOf(key)
+	row, synonym, known := core.SettingOf(key)
 	if key == "partitions" || key == "replication.factor" || key == "steps" {
 		return true
 	}
-	return known && synonym == nil && !row.Broker && row.Group != calc.Scenarios && row.Group != calc.Brokers && !slices.Contains(sharedKeys, key)
+	return known && synonym == nil && !row.Broker && row.Group != core.Scenarios && row.Group != core.Brokers && !slices.Contains(sharedKeys, key)
 }
 
 // SplitSettings separates the main topic's settings from those that all topics share. It drops unknown keys.
 func SplitSettings(settings Pairs) (topic, shared Pairs) {
 	for _, p := range settings {
-		if _, _, known := calc.SettingOf(p.Key); IsTopicSetting(p.Key) {
+		if _, _, known := core.SettingOf(p.Key); IsTopicSetting(p.Key) {
 			topic = append(topic, p)
 		} else if known {
 			shared = append(shared, p)
@@ -58,7 +59,7 @@ func FurtherTopics(options Pairs) (topics []FurtherTopic) {
 		all := MoreList.Settings(row)
 		t := FurtherTopic{Name: strings.TrimSpace(row[NameColumn]), Origins: all.Only(PasteKeys...)}
 		for _, p := range all.Without(PasteKeys...) {
-			t.Settings = append(t.Settings, calc.Pair{Key: provider.KafkasName(p.Key), Value: strings.TrimSpace(p.Value)})
+			t.Settings = append(t.Settings, core.Pair{Key: provider.KafkasName(p.Key), Value: strings.TrimSpace(p.Value)})
 		}
 		topics = append(topics, t)
 	}
@@ -143,7 +144,7 @@ func (s State) ShareTopics(list *TopicList) State {
 	existing := len(rows)
 	for _, t := range list.Parse(s.Options.Get(list.Key)) {
 		name, settings := t[NameColumn], list.Settings(t)
-		if list == TieredList && name != calc.MetadataTopicName {
+		if list == TieredList && name != core.MetadataTopicName {
 			settings = TieredSettings(own, settings)
 		}
 		if i := rowNamed(rows[:existing], name); i >= 0 {
@@ -184,15 +185,15 @@ func (s State) AdoptCluster() State {
 	}
 	// In a separate cluster, the main topic's settings are the defaults of all topics.
 	defaults, _ := SplitSettings(s.Pairs().Without("topic.name", "topic.id").Without(ClusterList.Columns...))
-	defaults = slices.DeleteFunc(defaults, func(p calc.Pair) bool { return fleet.OwnKey(p.Key) })
+	defaults = slices.DeleteFunc(defaults, func(p core.Pair) bool { return fleet.OwnKey(p.Key) })
 	var rows []Topic
 	for _, t := range ClusterList.Parse(s.Options.Get(ClusterTopics)) {
 		rows = append(rows, MoreList.NewTopic(t[NameColumn], Override(defaults, ClusterList.Settings(t))))
 	}
 	dirs, disk := ClusterOption(s.Options, ClusterDirs), ClusterOption(s.Options, ClusterSize)
 	count, _ := strconv.ParseInt(strings.TrimSpace(dirs), 10, 16)
-	if size, err := calc.ParseBytes(disk); err == nil && size >= 0 && count > 1 {
-		disk = calc.Bytes(intmath.Mul(int64(size), count)).ShortText()
+	if size, err := units.ParseBytes(disk); err == nil && size >= 0 && count > 1 {
+		disk = units.Bytes(intmath.Mul(int64(size), count)).ShortText()
 	}
 	_ = s.Settings.Set("disk", disk) // the form reports invalid values
 	_ = s.Settings.Set("brokers", ClusterOption(s.Options, ClusterBrokers))

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/provider"
 )
 
@@ -114,7 +114,7 @@ func (l *TopicList) Settings(t Topic) (pairs Pairs) {
 func (l *TopicList) NewTopic(name string, settings Pairs) Topic {
 	if settings.Get("produce") != "" && settings.Get("partitions") != "" && settings.Get("topic.produce") == "" && slices.Contains(l.Columns, "topic.produce") {
 		in := Input(settings.Only("produce", "partitions").With("horizon", "1s"))
-		if _, err := calc.NewScenario(in); err == nil {
+		if _, err := core.NewScenario(in); err == nil {
 			settings = settings.Without("produce").With("topic.produce", TopicThroughput(in))
 		}
 	}
@@ -138,7 +138,7 @@ func WordPairs(text string) (pairs Pairs) {
 		if slices.Contains(spacedKeys, key) {
 			value = strings.ReplaceAll(value, "_", " ")
 		}
-		pairs = append(pairs, calc.Pair{Key: key, Value: value})
+		pairs = append(pairs, core.Pair{Key: key, Value: value})
 	}
 	return pairs
 }

@@ -6,22 +6,23 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Account is the storage that a service reserves for the topics of an instance.
 //
 // Source: for IBM Event Streams, its page on reserved disk usage.
 type Account struct {
-	Known    bool       // Storage is known
-	Storage  calc.Bytes // of the instance
-	Limit    calc.Bytes // maximum reservation
-	Reserved calc.Bytes // by all topics
-	Endless  bool       // a topic has no size limit; Reserved is then math.MaxInt64
-	Topics   []Reserved // in the request's order
+	Known    bool        // Storage is known
+	Storage  units.Bytes // of the instance
+	Limit    units.Bytes // maximum reservation
+	Reserved units.Bytes // by all topics
+	Endless  bool        // a topic has no size limit; Reserved is then math.MaxInt64
+	Topics   []Reserved  // in the request's order
 	// Other is Storage with its unit read the other way, such as 2 TiB for 2 TB. It is 0 if the text has no such unit.
-	Other     calc.Bytes
+	Other     units.Bytes
 	OtherText string
 
 	rule *Rule
@@ -32,12 +33,12 @@ type Account struct {
 type Reserved struct {
 	Topic      string
 	Partitions int64
-	Assumed    bool       // the partition count is not specified
-	Each       calc.Bytes // per partition; includes replicas only if the service counts them
-	Total      calc.Bytes
+	Assumed    bool        // the partition count is not specified
+	Each       units.Bytes // per partition; includes replicas only if the service counts them
+	Total      units.Bytes
 	Flat       bool        // the same for every compacted topic, whatever its settings
 	Ignored    []string    // specified settings that do not affect the reservation
-	Terms      []calc.Term // breakdown of Each; set for the first topic only
+	Terms      []core.Term // breakdown of Each; set for the first topic only
 }
 
 // NewAccount calculates the reservation for the request's topics. ok is false if the plan reserves no storage.
@@ -64,11 +65,11 @@ func (r *Request) account(rule *Rule) Account {
 		disks := r.brokers() * r.volumes(nil)
 		less := intmath.Mul(int64(v.Less), disks)
 		storage = intmath.Mul(storage, disks)
-		a.Limit = calc.Bytes(intmath.MulDiv(max(storage-less, 0), v.Percent, 100))
+		a.Limit = units.Bytes(intmath.MulDiv(max(storage-less, 0), v.Percent, 100))
 	} else {
-		a.Limit = v.limit(calc.Bytes(storage))
+		a.Limit = v.limit(units.Bytes(storage))
 	}
-	a.Known, a.Storage = known, calc.Bytes(storage)
+	a.Known, a.Storage = known, units.Bytes(storage)
 	if other, _, otherwise, ok := OtherReading(r.text(v.Of)); ok && v.Of == "storage" {
 		// A user who wrote 2TB may have 2 TiB, which is 10 % more. The verdict says if that would be enough. It compares Other with the
 		// reservation of the whole instance, so the size of a single disk would not do.
@@ -93,13 +94,13 @@ func (a *Account) addUp() {
 		sum = intmath.Add(sum, int64(a.Topics[i].Total))
 		a.Endless = a.Endless || a.Topics[i].Each == noMost // noMost stands for an unlimited reservation
 	}
-	a.Reserved = calc.Bytes(sum)
+	a.Reserved = units.Bytes(sum)
 }
 
 // of returns the reservation for a topic, without its breakdown.
 func (v *Reservation) of(r *Request, t *Topic) Reserved {
 	each := v.each(r, v.largestStage(r, t))
-	d := Reserved{Topic: t.Name, Partitions: t.partitions(), Assumed: t.Uncounted(), Each: each, Total: calc.Bytes(intmath.Mul(int64(each), t.partitions()))}
+	d := Reserved{Topic: t.Name, Partitions: t.partitions(), Assumed: t.Uncounted(), Each: each, Total: units.Bytes(intmath.Mul(int64(each), t.partitions()))}
 	d.Flat = v.flat(r, t)
 	if d.Flat {
 		// These are the settings that would otherwise decide the size. The user is told that they do not affect the reservation.
@@ -122,9 +123,9 @@ func (v *Reservation) flat(r *Request, t *Topic) bool {
 // terms returns the breakdown of the reservation for one partition: one term for each part of the formula of [Reservation].
 // A service leaves the parts that it does not count at zero. IBM Event Streams counts retention.bytes, one segment and two indexes
 // per segment. Huawei counts one segment per replica, and Yandex two.
-func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
+func (v *Reservation) terms(r *Request, t *Topic) (all []core.Term) {
 	if v.flat(r, t) {
-		return []calc.Term{{Bytes: v.OnlyKeys, Formula: "fixed size with cleanup.policy=compact", Keys: []string{"cleanup.policy"}}}
+		return []core.Term{{Bytes: v.OnlyKeys, Formula: "fixed size with cleanup.policy=compact", Keys: []string{"cleanup.policy"}}}
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	key := "segment.bytes"
@@ -134,30 +135,30 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 	retention := int64(0)
 	if v.Retention {
 		retention, _ = r.number(t, "retention.bytes")
-		all = append(all, calc.Term{Bytes: calc.Bytes(retention), Formula: "retention.bytes = " + SizeText(calc.Bytes(retention)), Keys: []string{"retention.bytes"}})
+		all = append(all, core.Term{Bytes: units.Bytes(retention), Formula: "retention.bytes = " + SizeText(units.Bytes(retention)), Keys: []string{"retention.bytes"}})
 	}
 	if retention < 0 {
 		return all // retention.bytes=-1 makes the reservation unlimited, so the other terms do not matter
 	}
 	if v.Segments > 0 {
-		formula := key + " = " + SizeText(calc.Bytes(segment))
+		formula := key + " = " + SizeText(units.Bytes(segment))
 		if v.Segments > 1 {
 			formula = fmt.Sprintf("%d × %s", v.Segments, formula)
 		}
-		all = append(all, calc.Term{Bytes: calc.Bytes(intmath.Mul(v.Segments, segment)), Formula: formula, Keys: []string{"segment.bytes"}})
+		all = append(all, core.Term{Bytes: units.Bytes(intmath.Mul(v.Segments, segment)), Formula: formula, Keys: []string{"segment.bytes"}})
 	}
 	if v.Indexes > 0 {
 		index, _ := r.number(t, "segment.index.bytes")
 		n := retention/max(segment, 1) + 1 // the segments of the retention size, and the active segment
-		all = append(all, calc.Term{Bytes: calc.Bytes(intmath.Mul(intmath.Mul(v.Indexes, index), n)),
-			Formula: fmt.Sprintf("%d × segment.index.bytes = %s × %d segments, ⌊retention.bytes ÷ segment.bytes⌋ + 1", v.Indexes, calc.Bytes(index).Text(), n),
+		all = append(all, core.Term{Bytes: units.Bytes(intmath.Mul(intmath.Mul(v.Indexes, index), n)),
+			Formula: fmt.Sprintf("%d × segment.index.bytes = %s × %d segments, ⌊retention.bytes ÷ segment.bytes⌋ + 1", v.Indexes, units.Bytes(index).Text(), n),
 			Keys:    []string{"segment.index.bytes", "retention.bytes", "segment.bytes"}})
 	}
 	if n := r.replicas(t); v.Copies && n > 1 {
 		// The service counts every replica (Copies), and the terms so far cover only one. With 3 replicas, the other two are two thirds
 		// of the total.
 		each := v.each(r, t)
-		all = append(all, calc.Term{Bytes: each - each/calc.Bytes(n), Formula: fmt.Sprintf("further replicas, with replication.factor = %d", n), Keys: []string{"replication.factor"}})
+		all = append(all, core.Term{Bytes: each - each/units.Bytes(n), Formula: fmt.Sprintf("further replicas, with replication.factor = %d", n), Keys: []string{"replication.factor"}})
 	}
 	return all
 }
@@ -167,10 +168,10 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []calc.Term) {
 func (a *Account) Admits() bool { return a.rule.Reservation.Retention }
 
 // Over is how much is reserved beyond the limit, or 0.
-func (a *Account) Over() calc.Bytes { return max(a.Reserved-a.Limit, 0) }
+func (a *Account) Over() units.Bytes { return max(a.Reserved-a.Limit, 0) }
 
 // Free is how much may be reserved in addition.
-func (a *Account) Free() calc.Bytes { return max(a.Limit-a.Reserved, 0) }
+func (a *Account) Free() units.Bytes { return max(a.Limit-a.Reserved, 0) }
 
 // Percent returns the reserved share of the storage with one decimal, like IBM's metric
 // ibm_eventstreams_instance_reserved_disk_space_percent.
@@ -180,21 +181,21 @@ func (a *Account) Percent() string { return percent(int64(a.Reserved), int64(a.S
 func (a *Account) PercentOf(d Reserved) string { return percent(int64(d.Total), int64(a.Storage)) }
 
 // Needed returns the minimum storage for the topics. For a service with a disk per broker, that is the size of one disk.
-func (a *Account) Needed() calc.Bytes {
+func (a *Account) Needed() units.Bytes {
 	v := a.rule.Reservation
 	n := intmath.MulDivUp(int64(a.Reserved), 100, v.Percent) // with a limit of 90 %, a reservation of 900 GB needs 1 TB
 	if v.Of == "disk" {
 		disks := a.req.brokers() * a.req.volumes(nil)
-		return calc.Bytes(intmath.Add(intmath.MulDivUp(n, 1, disks), int64(v.Less)))
+		return units.Bytes(intmath.Add(intmath.MulDivUp(n, 1, disks), int64(v.Less)))
 	}
-	return calc.Bytes(intmath.Add(n, int64(v.Less)))
+	return units.Bytes(intmath.Add(n, int64(v.Less)))
 }
 
 // Fit returns how many more partitions of the given size fit.
-func (a *Account) Fit(each calc.Bytes) int64 { return a.FitInPlaceOf(Reserved{}, each) }
+func (a *Account) Fit(each units.Bytes) int64 { return a.FitInPlaceOf(Reserved{}, each) }
 
 // FitInPlaceOf returns how many partitions of the given size fit without one of the topics.
-func (a *Account) FitInPlaceOf(topic Reserved, each calc.Bytes) int64 {
+func (a *Account) FitInPlaceOf(topic Reserved, each units.Bytes) int64 {
 	if each <= 0 {
 		return 0
 	}
@@ -259,7 +260,7 @@ func (a *Account) fewer(r *Request) []Fix {
 }
 
 // leastRetentionBytes is the lowest retention.bytes that a fix proposes. It is the minimum of IBM Event Streams.
-const leastRetentionBytes = int64(100 * calc.KiB)
+const leastRetentionBytes = int64(100 * units.KiB)
 
 // hugeRetentionBytes stands for an unlimited retention.bytes as the upper end of a search.
 const hugeRetentionBytes = 1 << 60
@@ -274,7 +275,7 @@ func (a *Account) shrink(r *Request, highest int64) []Fix {
 		return nil // retention.bytes is not part of this service's formula, or there is no topic to change
 	}
 	var shrunk []*Topic
-	var others calc.Bytes // not Reserved minus those topics, because an unlimited topic saturates that sum
+	var others units.Bytes // not Reserved minus those topics, because an unlimited topic saturates that sum
 	most := 0
 	for i, reserved := range a.Topics {
 		if limit, _ := r.number(&r.Topics[i], "retention.bytes"); more(limit, highest) && !reserved.Flat {
@@ -309,7 +310,7 @@ func (a *Account) shrink(r *Request, highest int64) []Fix {
 	}
 	var all Fix
 	for i, t := range shrunk {
-		f := set("retention.bytes", r.units().SettingDown(calc.Bytes(n)))
+		f := set("retention.bytes", r.units().SettingDown(units.Bytes(n)))
 		if len(r.Topics) > 1 { // the fix must name its topic
 			f = f.of(t)
 			f.Text += onTopic(t)
@@ -336,9 +337,9 @@ func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
 		return nil
 	}
 	for _, f := range a.shrink(&sized, highest) {
-		limit, _ := calc.ParseBytes(f.Value)
+		limit, _ := units.ParseBytes(f.Value)
 		own := Fix{Key: "retention.bytes"}.of(t).Key
-		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p calc.Pair) bool { return p.Key == own })
+		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p core.Pair) bool { return p.Key == own })
 		if !changesTopic || int64(limit) >= highest {
 			continue
 		}

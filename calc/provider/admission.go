@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Admission is the response of a service with storage reservation to one operation.
@@ -17,11 +17,11 @@ type Admission struct {
 	Unverified    bool
 	Error         string // PolicyViolation if the operation is rejected
 	Sentence      string
-	Before, After calc.Bytes // reserved
-	Limit         calc.Bytes
-	Over          calc.Bytes // by how much After is above Limit
-	Fit           int64      // how many more partitions like these fit before the operation
-	Fixes         []Fix      // each enough by itself
+	Before, After units.Bytes // reserved
+	Limit         units.Bytes
+	Over          units.Bytes // by how much After is above Limit
+	Fit           int64       // how many more partitions like these fit before the operation
+	Fixes         []Fix       // each enough by itself
 }
 
 // Create checks whether a topic can be created.
@@ -32,7 +32,7 @@ func (a *Account) Create(t Topic) Admission {
 	return a.admit(after, t, operation{each: more.Each, least: 1, what: fmt.Sprintf("Creating %s with %s", named(t.Name), textfmt.Count(t.partitions(), "partition", "partitions"))})
 }
 
-// AddPartitions checks whether n partitions can be added to a topic. The error is a [*calc.FieldError] if the topic
+// AddPartitions checks whether n partitions can be added to a topic. The error is a [*units.FieldError] if the topic
 // does not exist or n is below 1.
 func (a *Account) AddPartitions(topic string, n int64) (Admission, error) {
 	i, err := a.find(topic)
@@ -40,7 +40,7 @@ func (a *Account) AddPartitions(topic string, n int64) (Admission, error) {
 		return Admission{}, err
 	}
 	if n < 1 {
-		return Admission{}, &calc.FieldError{Key: "partitions", Value: strconv.FormatInt(n, 10), Problem: "must be at least 1", Nearest: "1"}
+		return Admission{}, &units.FieldError{Key: "partitions", Value: strconv.FormatInt(n, 10), Problem: "must be at least 1", Nearest: "1"}
 	}
 	after := *a.req
 	after.Topics = append([]Topic(nil), a.req.Topics...)
@@ -52,7 +52,7 @@ func (a *Account) AddPartitions(topic string, n int64) (Admission, error) {
 	return a.admit(after, t, operation{each: a.Topics[i].Each, least: least, what: fmt.Sprintf("Adding %s to %s", textfmt.Count(n, "partition", "partitions"), named(topic))}), nil
 }
 
-// Configure checks whether a topic setting can be changed. The error is a [*calc.FieldError].
+// Configure checks whether a topic setting can be changed. The error is a [*units.FieldError].
 func (a *Account) Configure(topic, key, value string) (Admission, error) {
 	i, err := a.find(topic)
 	if err != nil {
@@ -75,7 +75,7 @@ func (a *Account) find(topic string) (int, error) {
 			return i, nil
 		}
 	}
-	return 0, &calc.FieldError{Key: "topic", Value: topic, Problem: "unknown topic"}
+	return 0, &units.FieldError{Key: "topic", Value: topic, Problem: "unknown topic"}
 }
 
 // named returns the words for a topic in a sentence. A request that is built from settings alone has one topic without a name.
@@ -88,10 +88,10 @@ func named(topic string) string {
 
 // operation is a requested change to an instance.
 type operation struct {
-	what   string     // the beginning of a sentence
-	each   calc.Bytes // reservation per partition of the topic
-	least  int64      // fewest partitions that a fix may suggest; 0: the count is not part of the operation
-	config bool       // it changes a configuration alone
+	what   string      // the beginning of a sentence
+	each   units.Bytes // reservation per partition of the topic
+	least  int64       // fewest partitions that a fix may suggest; 0: the count is not part of the operation
+	config bool        // it changes a configuration alone
 }
 
 // admit checks the instance after an operation on topic t.
@@ -167,7 +167,7 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 			return int64(a.rule.Reservation.each(r, &c)) <= room
 		})
 		if ok && n >= leastRetentionBytes { // the service rejects a value below its minimum
-			all = append(all, set("retention.bytes", r.units().SettingDown(calc.Bytes(n))))
+			all = append(all, set("retention.bytes", r.units().SettingDown(units.Bytes(n))))
 		}
 	}
 	return append(all, a.buy(r)...)

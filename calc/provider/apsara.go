@@ -3,8 +3,9 @@ package provider
 import (
 	"math"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var (
@@ -14,7 +15,7 @@ var (
 )
 
 // standardRetention is the longest retention of the Standard Edition.
-const standardRetention = int64(7 * calc.Day)
+const standardRetention = int64(7 * units.Day)
 
 var apsaraMQ = Service{
 	ID:   "apsaramq",
@@ -26,28 +27,28 @@ var apsaraMQ = Service{
 	},
 	// The source's 1 GB is read as 2^30 bytes, which is Kafka's default. segment.bytes=1GB selects the decimal
 	// reading.
-	Defaults: []calc.Pair{{Key: "retention.ms", Value: "72h"}, {Key: "segment.bytes", Value: "1GiB"}, {Key: "replication.factor", Value: "3"}},
+	Defaults: []core.Pair{{Key: "retention.ms", Value: "72h"}, {Key: "segment.bytes", Value: "1GiB"}, {Key: "replication.factor", Value: "3"}},
 	Cleans:   true,
 	Rules: []Rule{
 		{ID: "retention.ms", Says: "On the Professional Edition, retention must be between 24 and 480 hours.",
-			Plans: []string{"cloud-storage", "local-storage"}, If: calc.Pair{Key: "edition", Value: "professional"}, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: int64(24 * calc.Hour), Most: int64(480 * calc.Hour)}, Source: apsaraKept,
+			Plans: []string{"cloud-storage", "local-storage"}, If: core.Pair{Key: "edition", Value: "professional"}, Effect: Refused,
+			Bound: &Bound{Key: "retention.ms", Least: int64(24 * units.Hour), Most: int64(480 * units.Hour)}, Source: apsaraKept,
 			Pass: "retention.ms=72h", Break: "retention.ms=30d"},
 		{ID: "standard.retention.ms", Says: "On the Standard Edition, retention must be between 24 hours and 7 days.",
-			Plans: []string{"cloud-storage"}, If: calc.Pair{Key: "edition", Value: "standard"}, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: int64(24 * calc.Hour), Most: standardRetention}, Source: apsaraEditions,
+			Plans: []string{"cloud-storage"}, If: core.Pair{Key: "edition", Value: "standard"}, Effect: Refused,
+			Bound: &Bound{Key: "retention.ms", Least: int64(24 * units.Hour), Most: standardRetention}, Source: apsaraEditions,
 			Pass: "edition=standard retention.ms=7d", Break: "edition=standard retention.ms=8d"},
 		{ID: "serverless.retention.ms", Says: "Retention must be between 1 and 365 days.", Plans: []string{"serverless"}, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: int64(calc.Day), Most: int64(365 * calc.Day)}, Source: apsaraEditions,
+			Bound: &Bound{Key: "retention.ms", Least: int64(units.Day), Most: int64(365 * units.Day)}, Source: apsaraEditions,
 			Pass: "retention.ms=365d", Break: "retention.ms=366d"},
 		{ID: "local.edition", Says: "Local storage requires the Professional Edition.", Plans: []string{"local-storage"}, Effect: Refused,
 			Bound: &Bound{Key: "edition", Least: noLeast, Most: noMost, OneOf: []string{"professional"}}, Source: apsaraEditions,
 			Pass: "edition=professional", Break: "edition=standard"},
 		{ID: "kept", Says: "Only full segments are deleted, so an expired record stays until its segment is full.", Effect: Noted,
-			Bound: &Bound{Key: "segment.fill", Least: noLeast, Most: int64(12 * calc.Hour)}, Source: apsaraKept,
+			Bound: &Bound{Key: "segment.fill", Least: noLeast, Most: int64(12 * units.Hour)}, Source: apsaraKept,
 			Pass: "produce=1MB/s", Break: "produce=2kB/s"},
 		{ID: "segment.bytes", Says: "The maximum segment size is 1 GB.", Effect: Advised,
-			Bound: &Bound{Key: "segment.bytes", Least: noLeast, Most: int64(calc.GiB)}, Source: apsaraKept,
+			Bound: &Bound{Key: "segment.bytes", Least: noLeast, Most: int64(units.GiB)}, Source: apsaraKept,
 			Pass: "segment.bytes=1GiB", Break: "segment.bytes=1500MiB"},
 		{ID: "cloud", Says: "Below 75 % disk usage, expired messages are deleted daily at 04:00. At 75 %, they are deleted periodically until usage is below 75 %. At 85 %, the oldest messages are deleted even if they have not expired. At 90 %, writes are blocked. The recommended maximum is 70 %. Three replicas count towards the disk on the Standard Edition, and one on the Professional Edition.",
 			Plans: []string{"cloud-storage"}, Error: "Queue full",
@@ -98,28 +99,28 @@ func (r *Request) editionCopies() string {
 
 // applyCleanup sets the configs with which Kafka's log behaves as the service's does below its thresholds: a segment rolls only
 // when it is full, and only the service's cleanup by time deletes it. [PlayDisk] adds the thresholds.
-func (r *Request) applyCleanup(t *Topic, in *calc.Input) {
+func (r *Request) applyCleanup(t *Topic, in *core.Input) {
 	if !r.service().Cleans { // the service is not ApsaraMQ
 		return
 	}
 	if compact, _ := r.policy(t); compact {
 		return // the service's cleanup is not simulated for compacted topics
 	}
-	set := func(key string, value calc.Millis) { _ = in.Set(key, value.Text()) } // a valid value
+	set := func(key string, value units.Millis) { _ = in.Set(key, value.Text()) } // a valid value
 	set("segment.ms", math.MaxInt64)
 	if limit, _ := r.number(t, "retention.bytes"); limit >= 0 {
-		set("retention.bytes", calc.Unlimited) // the source describes only cleanup by time and by disk usage
+		set("retention.bytes", units.Unlimited) // the source describes only cleanup by time and by disk usage
 	}
 	if r.Plan().ID != "cloud-storage" {
 		period, _ := r.option("cleanup.period")
-		set("log.retention.check.interval.ms", calc.Millis(period))
+		set("log.retention.check.interval.ms", units.Millis(period))
 		return
 	}
 	// Cloud storage deletes once a day, at 04:00. The delay moves the first retention check to that time. Kafka has it since 3.8.
-	set("log.retention.check.interval.ms", calc.Day)
-	delay, _, _ := calc.SettingOf("log.initial.task.delay.ms")
-	if version, _ := calc.ParseVersion(in.Get("kafka.version")); delay.Known(version) {
+	set("log.retention.check.interval.ms", units.Day)
+	delay, _, _ := core.SettingOf("log.initial.task.delay.ms")
+	if version, _ := units.ParseVersion(in.Get("kafka.version")); delay.Known(version) {
 		zone, _ := r.option("time.zone")
-		set(delay.Key, (&diskSim{zone: calc.Millis(zone)}).at0400(0))
+		set(delay.Key, (&diskSim{zone: units.Millis(zone)}).at0400(0))
 	}
 }

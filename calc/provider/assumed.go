@@ -6,16 +6,16 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
 // Assumptions returns the inputs that the verdicts depend on and that nobody specified. Call [Request.Measure] first. If the
 // caller simulated an example throughput, the list has that too, because charts show it.
-func Assumptions(r Request) []calc.Assumption {
-	var example []calc.Assumption
+func Assumptions(r Request) []core.Assumption {
+	var example []core.Assumption
 	if i := slices.IndexFunc(r.Topics, func(t Topic) bool { return t.Traffic.assumesThroughput() }); i >= 0 {
-		example = slices.DeleteFunc(slices.Clone(r.Topics[i].Traffic.assumed), func(a calc.Assumption) bool { return a.Key != "produce" })
+		example = slices.DeleteFunc(slices.Clone(r.Topics[i].Traffic.assumed), func(a core.Assumption) bool { return a.Key != "produce" })
 	}
 	r.prepare()
 	return append(r.assumptions(), example...)
@@ -23,15 +23,15 @@ func Assumptions(r Request) []calc.Assumption {
 
 // assumptions lists the defaults that the verdicts rest on: the plan, the options that its rules use, and then the settings
 // of the topics.
-func (r *Request) assumptions() []calc.Assumption {
+func (r *Request) assumptions() []core.Assumption {
 	_, hasDisk := r.diskSize()
 	if len(r.service().Rules) == 0 && !hasDisk {
 		return nil // without rules and without a disk to fill, only Kafka's validation applies
 	}
-	var all []calc.Assumption
+	var all []core.Assumption
 	// With a single plan, there is no choice to assume.
 	if len(r.service().Plans) > 1 && r.text("plan") == "" {
-		all = append(all, calc.Assumption{Key: "plan", Value: r.Plan().ID, Why: "No plan was specified."})
+		all = append(all, core.Assumption{Key: "plan", Value: r.Plan().ID, Why: "No plan was specified."})
 	}
 	// Each option that the plan uses and that is not specified is listed with its default, and with the reason for that default.
 	usesBrokers := false
@@ -40,7 +40,7 @@ func (r *Request) assumptions() []calc.Assumption {
 		if r.text(o.Key) != "" {
 			continue
 		}
-		a := calc.Assumption{Key: o.Key, Value: r.amountOf(&Topic{}, o.Key).text}
+		a := core.Assumption{Key: o.Key, Value: r.amountOf(&Topic{}, o.Key).text}
 		switch {
 		case o.Key == "brokers":
 			a.Value, a.Why = strconv.FormatInt(r.brokers(), 10), "No broker count was specified."
@@ -72,7 +72,7 @@ func (r *Request) assumptions() []calc.Assumption {
 		}
 		all = append(all, a)
 	}
-	names, lists := make([]string, len(r.Topics)), make([][]calc.Assumption, len(r.Topics))
+	names, lists := make([]string, len(r.Topics)), make([][]core.Assumption, len(r.Topics))
 	scope := r.Limits().Scope
 	// The size of a partition matters if the customer buys storage, or if a rule limits stored data, as on Confluent Cloud Basic.
 	usesSize := scope != NoStorage || r.needsPeak()
@@ -85,14 +85,14 @@ func (r *Request) assumptions() []calc.Assumption {
 
 // topicAssumptions lists the unspecified settings of a topic that can change a verdict. The flags say whether the plan's rules
 // count brokers, depend on the size of a partition, or reserve storage.
-func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves bool) []calc.Assumption {
-	var all []calc.Assumption
+func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves bool) []core.Assumption {
+	var all []core.Assumption
 	// add lists a setting once, and only if it is not specified. given covers the topic's own value and one that follows from
 	// daily.volume and keep. IsSet also covers a broker setting, such as log.retention.hours.
 	add := func(key, why string) {
 		if value, given := r.setting(t, key); !given && !t.Config.IsSet(key) &&
-			!slices.ContainsFunc(all, func(a calc.Assumption) bool { return a.Key == key }) {
-			all = append(all, calc.Assumption{Key: key, Value: value, Why: why})
+			!slices.ContainsFunc(all, func(a core.Assumption) bool { return a.Key == key }) {
+			all = append(all, core.Assumption{Key: key, Value: value, Why: why})
 		}
 	}
 	countsRecords := slices.ContainsFunc(r.rules(), func(rule *Rule) bool { return rule.key() == "records.unit" })
@@ -141,7 +141,7 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 				}
 			default:
 				// As in add, but with the value that was simulated.
-				if !slices.ContainsFunc(all, func(b calc.Assumption) bool { return a.Key == b.Key }) && !t.Config.IsSet(a.Key) {
+				if !slices.ContainsFunc(all, func(b core.Assumption) bool { return a.Key == b.Key }) && !t.Config.IsSet(a.Key) {
 					all = append(all, a)
 				}
 			}
@@ -152,9 +152,9 @@ func (r *Request) topicAssumptions(t *Topic, usesBrokers, usesSize, reserves boo
 
 // MergeAssumptions combines the assumptions of several topics; lists[i] belongs to the topic names[i]. An assumption for
 // only one of several topics gets the key NAME:key. One for some of them names those topics.
-func MergeAssumptions(names []string, lists [][]calc.Assumption) []calc.Assumption {
-	var all []calc.Assumption
-	topics := map[calc.Assumption][]string{}
+func MergeAssumptions(names []string, lists [][]core.Assumption) []core.Assumption {
+	var all []core.Assumption
+	topics := map[core.Assumption][]string{}
 	for i, list := range lists {
 		for _, a := range list {
 			if topics[a] == nil {
@@ -176,7 +176,7 @@ func MergeAssumptions(names []string, lists [][]calc.Assumption) []calc.Assumpti
 }
 
 // ListAssumptions formats assumptions for a sentence, such as "brokers=3 and partitions=1".
-func ListAssumptions(assumed []calc.Assumption) string {
+func ListAssumptions(assumed []core.Assumption) string {
 	pairs := make([]string, len(assumed))
 	for i, a := range assumed {
 		pairs[i] = a.Key + "=" + a.Value

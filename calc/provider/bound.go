@@ -6,8 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // bound checks a setting, an option or a [Fact] against a [Bound]. It returns nil if the value is within it. A fact is a derived
@@ -125,8 +126,8 @@ func (r *Request) oneOf(b *Bound, a amount, name string) *Verdict {
 // endless reports whether a number stands for no limit. -1 does so in a setting that has a word for it (Names), such as
 // retention.ms=unlimited.
 func (r *Request) endless(key string, n int64) bool {
-	row, _, ok := calc.SettingOf(key)
-	return ok && n == calc.Unlimited && len(row.Names) > 0
+	row, _, ok := core.SettingOf(key)
+	return ok && n == units.Unlimited && len(row.Names) > 0
 }
 
 // label returns a key with its value.
@@ -183,7 +184,7 @@ func (r *Request) paired(b *Bound, a amount, name string) *Verdict {
 		v := &Verdict{Sentence: fmt.Sprintf("%s is not available with %s=%s on %s, which offers %s.", name, p.Key, p.Value, r.who(), textfmt.Or(p.Values))}
 		// Propose the next larger size on offer, if there is one.
 		for _, text := range p.Values {
-			if n, err := calc.ParseBytes(text); err == nil && int64(n) >= a.n {
+			if n, err := units.ParseBytes(text); err == nil && int64(n) >= a.n {
 				v.Fixes = []Fix{set(b.Key, text)}
 				break
 			}

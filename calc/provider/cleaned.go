@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -23,12 +23,12 @@ func (r *Request) timed() bool {
 
 // untimed returns the reason why the service's cleanup cannot be simulated for a topic, or nil. That simulation deletes whole segments
 // at a fixed time after they were written, and has no log cleaner. Kafka's own simulation covers the other topics.
-func (r *Request) untimed(t *Topic) *calc.FieldError {
+func (r *Request) untimed(t *Topic) *units.FieldError {
 	if t.Traffic == nil {
-		return &calc.FieldError{Key: "produce", Problem: "the write throughput" + ofTopic(t) + " is required", Hint: "specify a rate, such as 5MiB/s"}
+		return &units.FieldError{Key: "produce", Problem: "the write throughput" + ofTopic(t) + " is required", Hint: "specify a rate, such as 5MiB/s"}
 	}
-	because := func(key, problem string) *calc.FieldError {
-		return &calc.FieldError{Key: key, Value: t.Config.Get(key), Problem: problem}
+	because := func(key, problem string) *units.FieldError {
+		return &units.FieldError{Key: key, Value: t.Config.Get(key), Problem: problem}
 	}
 	if compact, _ := r.policy(t); compact {
 		return because("cleanup.policy", "the service's cleanup is not simulated for compacted topics")
@@ -42,7 +42,7 @@ func (r *Request) untimed(t *Topic) *calc.FieldError {
 	// The simulation starts with an empty log. That makes no difference once today's records have expired and the daily cleanup has run.
 	retention, _ := r.number(t, "retention.ms")
 	course := t.Traffic.Course
-	endsBeforeExpiry := len(course) > 0 && course[len(course)-1].At-calc.Day < calc.Millis(retention)
+	endsBeforeExpiry := len(course) > 0 && course[len(course)-1].At-units.Day < units.Millis(retention)
 	if endsBeforeExpiry && t.hasAny("partition.size", "topic.size") {
 		return because("horizon", "the service's cleanup is not simulated for a measured size that has not expired by then")
 	}
@@ -50,15 +50,15 @@ func (r *Request) untimed(t *Topic) *calc.FieldError {
 }
 
 // Horizon returns the time for which the request's traffic is known. The default is 30 days.
-func (r *Request) Horizon() calc.Millis {
-	h := calc.Millis(0)
+func (r *Request) Horizon() units.Millis {
+	h := units.Millis(0)
 	for i := range r.Topics {
 		if tr := r.Topics[i].Traffic; tr != nil && len(tr.Course) > 0 {
 			h = max(h, tr.Course[len(tr.Course)-1].At)
 		}
 	}
 	if h == 0 {
-		h = 30 * calc.Day
+		h = 30 * units.Day
 	}
 	return h
 }
@@ -98,7 +98,7 @@ func (r *Request) cleaned(rule *Rule) *Verdict {
 	// Forced counts a topic's segments that were deleted before they expired. Of the topics that have any, the verdict names the one
 	// whose records were deleted at the lowest age (Least).
 	early := int64(0)
-	least, worst := calc.Never, Kept{}
+	least, worst := units.Never, Kept{}
 	for _, k := range d.Kept {
 		early += k.Forced
 		if k.Forced > 0 && k.Least < least {
@@ -162,22 +162,22 @@ func (r *Request) keptLonger(rule *Rule, t *Topic) *Verdict {
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	rate := t.wholeTopic(t.Traffic.Mean) / t.partitions()
-	fill := calc.Millis(intmath.MulDivUp(segment, 1000, max(rate, 1)))
+	fill := units.Millis(intmath.MulDivUp(segment, 1000, max(rate, 1)))
 	// At a low rate, whole bytes per second are too coarse: 1.9 B/s would count as 1 B/s. The total of the simulated period is exact.
 	const coarseRate = 1000
 	if cumulative := t.averagePartition().Course; rate < coarseRate && len(cumulative) > 0 {
 		end := cumulative[len(cumulative)-1]
-		fill = calc.Millis(intmath.MulDivUp(segment, int64(end.At), max(int64(end.Bytes), 1)))
+		fill = units.Millis(intmath.MulDivUp(segment, int64(end.At), max(int64(end.Bytes), 1)))
 	}
 	if rate == 0 || int64(fill) <= rule.Bound.Most {
 		return nil
 	}
 	// A segment's first record waits until the segment is full, and then until its last record expires.
-	longest := intmath.Add(calc.Millis(retention), fill)
+	longest := intmath.Add(units.Millis(retention), fill)
 	if r.Plan().ID == "cloud-storage" {
-		longest = intmath.Add(longest, calc.Day) // until the daily cleanup
+		longest = intmath.Add(longest, units.Day) // until the daily cleanup
 	}
-	return stating(fmt.Sprintf("Records stay for up to %s in the worst case, although the retention is %s.", format.Duration(longest), format.Duration(calc.Millis(retention))),
+	return stating(fmt.Sprintf("Records stay for up to %s in the worst case, although the retention is %s.", format.Duration(longest), format.Duration(units.Millis(retention))),
 		fmt.Sprintf("Only full segments are deleted, and a segment fills in %s.", format.Duration(fill)))
 }
 
@@ -188,11 +188,11 @@ func (r *Request) cleanedFixes(d *Disk, l *Ladder, effect Effect) []Fix {
 
 	// The disk must hold what the topics use if no threshold interferes, so simulate them on a huge one.
 	free := *r
-	free.options = append([]calc.Pair(nil), r.options...)
+	free.options = append([]core.Pair(nil), r.options...)
 	_ = free.Set("edition", r.word("edition")) // the default edition follows from the retention, which is shortened below
 	pinned := free                             // with that edition, and the real disk
 	pinned.options = slices.Clone(free.options)
-	_ = free.Set("disk", calc.Bytes(maxDisk).Text())
+	_ = free.Set("disk", units.Bytes(maxDisk).Text())
 	if roomy, err := PlayDisk(free, d.Until); err == nil {
 		low := d.Lines[0].Percent // the lowest threshold
 		all = append(all, set("disk", r.units().SettingUp((&Rung{Percent: low}).least(roomy.Peak.Bytes))))
@@ -211,22 +211,22 @@ func (r *Request) cleanedFixes(d *Disk, l *Ladder, effect Effect) []Fix {
 	if now < 0 {
 		now = int64(d.Until) // with unlimited retention, the search ends at the simulated time
 	}
-	hours, ok := largest(leastHours, now/int64(calc.Hour), func(h int64) bool {
+	hours, ok := largest(leastHours, now/int64(units.Hour), func(h int64) bool {
 		c := pinned
 		c.Topics = append([]Topic(nil), r.Topics...)
 		c.Topics[0].memo = nil // the cache of parsed settings has the old retention.ms
-		_ = c.Topics[0].Config.Set("retention.ms", (calc.Millis(h) * calc.Hour).Text())
+		_ = c.Topics[0].Config.Set("retention.ms", (units.Millis(h) * units.Hour).Text())
 		p, err := PlayDisk(c, d.Until)
 		deletesEarly := func(k Kept) bool { return k.Forced > 0 }
 		return err == nil && !target.reached(p.Peak.Bytes, p.Size) && !slices.ContainsFunc(p.Kept, deletesEarly)
 	})
-	if ok && hours < now/int64(calc.Hour) { // only a shorter retention is a fix
+	if ok && hours < now/int64(units.Hour) { // only a shorter retention is a fix
 		shorter := set("retention.ms", fmt.Sprintf("%dh", hours))
 		// An unspecified edition follows from the retention. At 7 days or less it would become the Standard Edition, on which three
 		// replicas count towards the disk instead of one. So the fix names the edition, but only if it crosses that limit. Local storage
 		// has only the Professional Edition.
 		editionIsAssumed := r.text("edition") == "" && r.Plan().ID == "cloud-storage"
-		fitsStandardNow := now > standardRetention && hours*int64(calc.Hour) <= standardRetention
+		fitsStandardNow := now > standardRetention && hours*int64(units.Hour) <= standardRetention
 		if editionIsAssumed && fitsStandardNow {
 			shorter, _ = shorter.with(set("edition", "professional"))
 		}

@@ -1,6 +1,9 @@
 package provider
 
-import "github.com/partsize/partsize/calc"
+import (
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
+)
 
 var (
 	confluentSegment  = Source{Title: "ThingsBoard issue with Confluent Cloud's error", URL: "https://github.com/thingsboard/thingsboard/issues/10757", Read: ReadOn, Confidence: ExcerptRead}
@@ -26,7 +29,7 @@ var confluentCloud = Service{
 		{ID: "dedicated", Name: "Dedicated"},
 		{ID: "freight", Name: "Freight", Upgrades: []string{"enterprise"}},
 	},
-	Defaults: []calc.Pair{{Key: "replication.factor", Value: "3"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "max.message.bytes", Value: "2097164"}},
+	Defaults: []core.Pair{{Key: "replication.factor", Value: "3"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "max.message.bytes", Value: "2097164"}},
 	Rules: []Rule{
 		{ID: "replication.factor", Says: "The replication factor is always 3.", Effect: Refused, Error: "PolicyViolationException",
 			Fixed: &Fixed{Key: "replication.factor", Value: "3"}, Source: confluentReplicas,
@@ -42,7 +45,7 @@ var confluentCloud = Service{
 			Bound: &Bound{Key: "cleanup.policy", Least: noLeast, Most: noMost, Without: "compact"}, Source: confluentFreight,
 			Doubt: "only some versions of the page state this limit", Pass: "cleanup.policy=delete", Break: "cleanup.policy=compact"},
 		{ID: "basic.max.message.bytes", Says: "The maximum max.message.bytes is 8 MiB.", Plans: []string{"basic"}, Effect: Refused, Error: "PolicyViolationException",
-			Bound: &Bound{Key: "max.message.bytes", Least: noLeast, Most: int64(8 * calc.MiB)}, Source: confluentMessage,
+			Bound: &Bound{Key: "max.message.bytes", Least: noLeast, Most: int64(8 * units.MiB)}, Source: confluentMessage,
 			Pass: "max.message.bytes=8MiB", Break: "max.message.bytes=10MiB"},
 		{ID: "segment.bytes", Says: "The minimum segment.bytes is 52,428,800.", Effect: Refused, Error: "PolicyViolationException",
 			Bound: &Bound{Key: "segment.bytes", Least: 52_428_800, Most: noMost}, Source: confluentSegment,

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // cumulative is the cumulative data written to a partition: linear between points, then at a constant rate.
@@ -16,8 +16,8 @@ type cumulative struct {
 
 // by returns the bytes written up to time t.
 // Before the first point, that is the value of the first point.
-func (c *cumulative) by(t calc.Millis) int64 {
-	i, _ := slices.BinarySearchFunc(c.points, t, func(p Arrived, t calc.Millis) int {
+func (c *cumulative) by(t units.Millis) int64 {
+	i, _ := slices.BinarySearchFunc(c.points, t, func(p Arrived, t units.Millis) int {
 		if p.At <= t {
 			return -1
 		}
@@ -35,7 +35,7 @@ func (c *cumulative) by(t calc.Millis) int64 {
 }
 
 // when returns the first time at which b bytes have been written, or math.MaxInt64.
-func (c *cumulative) when(b int64) calc.Millis {
+func (c *cumulative) when(b int64) units.Millis {
 	i, _ := slices.BinarySearchFunc(c.points, b, func(p Arrived, b int64) int {
 		if int64(p.Bytes) < b {
 			return -1
@@ -50,10 +50,10 @@ func (c *cumulative) when(b int64) calc.Millis {
 			return math.MaxInt64 // nothing is written after the last point
 		}
 		last := c.points[i-1]
-		return calc.Millis(intmath.Add(max(int64(last.At), 0), intmath.MulDivUp(b-int64(last.Bytes), 1000, c.rate))) + min(last.At, 0)
+		return units.Millis(intmath.Add(max(int64(last.At), 0), intmath.MulDivUp(b-int64(last.Bytes), 1000, c.rate))) + min(last.At, 0)
 	}
 	p, q := c.points[i-1], c.points[i]
-	return p.At + calc.Millis(intmath.MulDivUp(b-int64(p.Bytes), int64(q.At-p.At), int64(q.Bytes-p.Bytes)))
+	return p.At + units.Millis(intmath.MulDivUp(b-int64(p.Bytes), int64(q.At-p.At), int64(q.Bytes-p.Bytes)))
 }
 
 // written is a cumulative series without the periods in which writes were blocked.
@@ -72,20 +72,20 @@ func newWritten(tr *Traffic, stored int64) written {
 	if stored > 0 {
 		// The initial data needs write times, so that it can expire: 3.6 GB at 1 MB/s began an hour before time 0. Without a throughput,
 		// it counts as written within one hour.
-		span := calc.Hour
+		span := units.Hour
 		if tr.Mean > 0 {
-			span = max(calc.Millis(intmath.MulDivUp(stored, 1000, int64(tr.Mean))), 1)
+			span = max(units.Millis(intmath.MulDivUp(stored, 1000, int64(tr.Mean))), 1)
 		}
 		w.played.points = append(w.played.points, Arrived{At: -span})
 	}
-	w.played.points = append(w.played.points, Arrived{Bytes: calc.Bytes(stored)})
+	w.played.points = append(w.played.points, Arrived{Bytes: units.Bytes(stored)})
 	return w
 }
 
 func (w *written) last() Arrived { return w.played.points[len(w.played.points)-1] }
 
 // by returns the bytes accepted up to time t.
-func (w *written) by(t calc.Millis) int64 {
+func (w *written) by(t units.Millis) int64 {
 	last := w.last()
 	if t <= last.At {
 		return w.played.by(t)
@@ -97,7 +97,7 @@ func (w *written) by(t calc.Millis) int64 {
 }
 
 // when returns the first time at which b bytes have been accepted.
-func (w *written) when(b int64) calc.Millis {
+func (w *written) when(b int64) units.Millis {
 	last := w.last()
 	if b <= int64(last.Bytes) {
 		return w.played.when(b)
@@ -109,7 +109,7 @@ func (w *written) when(b int64) calc.Millis {
 }
 
 // pause blocks or unblocks writes at a time.
-func (w *written) pause(at calc.Millis, paused bool) {
+func (w *written) pause(at units.Millis, paused bool) {
 	if w.paused == paused {
 		return
 	}
@@ -119,13 +119,13 @@ func (w *written) pause(at calc.Millis, paused bool) {
 		from := w.source.by(last.At)
 		for _, p := range w.source.points {
 			if p.At > last.At && p.At < at {
-				w.played.points = append(w.played.points, Arrived{At: p.At, Bytes: last.Bytes + p.Bytes - calc.Bytes(from)})
+				w.played.points = append(w.played.points, Arrived{At: p.At, Bytes: last.Bytes + p.Bytes - units.Bytes(from)})
 			}
 		}
 	}
 	b := w.by(at)
 	if at > w.last().At { // two points at the same time would make an interval of length 0
-		w.played.points = append(w.played.points, Arrived{At: at, Bytes: calc.Bytes(b)})
+		w.played.points = append(w.played.points, Arrived{At: at, Bytes: units.Bytes(b)})
 	}
 	w.paused = paused
 }
@@ -136,10 +136,10 @@ func (t *Topic) averagePartition() *Traffic {
 		return t.Traffic
 	}
 	// With skew, t.Traffic is that of the hottest partition.
-	scale := func(n int64) int64 { return t.wholeTopic(calc.ByteRate(n)) / t.partitions() }
-	tr := &Traffic{Mean: calc.ByteRate(scale(int64(t.Traffic.Mean)))}
+	scale := func(n int64) int64 { return t.wholeTopic(units.ByteRate(n)) / t.partitions() }
+	tr := &Traffic{Mean: units.ByteRate(scale(int64(t.Traffic.Mean)))}
 	for _, p := range t.Traffic.Course {
-		tr.Course = append(tr.Course, Arrived{p.At, calc.Bytes(scale(int64(p.Bytes)))})
+		tr.Course = append(tr.Course, Arrived{p.At, units.Bytes(scale(int64(p.Bytes)))})
 	}
 	return tr
 }

@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Limits of [PlayDisk].
@@ -39,25 +40,25 @@ func (c Cleaning) String() string { return cleaningNames[c] }
 
 // Mark is one event on the disk.
 type Mark struct {
-	At       calc.Millis
+	At       units.Millis
 	Kind     Cleaning
 	Segments int64 // deleted, of all partitions
-	Freed    calc.Bytes
+	Freed    units.Bytes
 	// FreedMost is the upper limit that the source allows for a [Purge]. For other kinds it equals Freed.
-	FreedMost calc.Bytes
-	Used      calc.Bytes // usage after the event
+	FreedMost units.Bytes
+	Used      units.Bytes // usage after the event
 }
 
 // Span is a time range with its minimum and maximum disk usage.
 type Span struct {
-	From, To calc.Millis
-	Used     calc.Range[calc.Bytes]
+	From, To units.Millis
+	Used     sim.Range[units.Bytes]
 }
 
 // Line is a threshold.
 type Line struct {
 	Percent int64
-	Bytes   calc.Bytes
+	Bytes   units.Bytes
 	Effect  Effect
 	Action  string
 }
@@ -65,23 +66,23 @@ type Line struct {
 // Kept is the effective retention of a topic.
 type Kept struct {
 	Topic      string
-	Configured calc.Millis // negative: no limit by time
+	Configured units.Millis // negative: no limit by time
 	// Least is the age of the youngest record that was deleted, and Most is the highest age that a record reached.
-	// Least is [calc.Never] if nothing was deleted.
-	Least, Most calc.Millis
+	// Least is [units.Never] if nothing was deleted.
+	Least, Most units.Millis
 	Forced      int64 // segments deleted before they expired, in all partitions
 }
 
 // Disk is an instance's disk over time.
 type Disk struct {
-	Size    calc.Bytes // 0: the service has no thresholds, as Serverless
-	Lines   []Line     // from low to high
-	Spans   []Span     // the envelope
-	Marks   []Mark     // the first 20,000
+	Size    units.Bytes // 0: the service has no thresholds, as Serverless
+	Lines   []Line      // from low to high
+	Spans   []Span      // the envelope
+	Marks   []Mark      // the first 20,000
 	Counts  [Released + 1]int64
 	Kept    []Kept // in the request's order
-	Peak    calc.Moment
-	Until   calc.Millis
+	Peak    sim.Moment
+	Until   units.Millis
 	Cut     bool // the simulation stopped after 200,000 steps
 	Assumed []string
 
@@ -93,7 +94,7 @@ type Disk struct {
 // PeakPercent returns the peak usage as a percentage of the disk size, rounded down to one decimal.
 func (d *Disk) PeakPercent() string { return percent(int64(d.Peak.Bytes), int64(d.Size)) }
 
-// PlayDisk simulates an instance's disk by ApsaraMQ's rules, from time 0 ([calc.Epoch]) to the horizon. Segments roll
+// PlayDisk simulates an instance's disk by ApsaraMQ's rules, from time 0 ([core.Epoch]) to the horizon. Segments roll
 // when they are full, only rolled segments are deleted, and disk usage decides when.
 //
 // Cloud storage: below 75 %, expired messages are deleted at 04:00 in time.zone. From 75 %, they are deleted every
@@ -104,33 +105,33 @@ func (d *Disk) PeakPercent() string { return percent(int64(d.Peak.Bytes), int64(
 // of every partition, in whole segments. From 88 %, writes are blocked. Serverless: expired messages are deleted every
 // period.
 //
-// The error is a [*calc.FieldError] if the disk size or a topic's traffic is unknown, or if the service has no such
+// The error is a [*units.FieldError] if the disk size or a topic's traffic is unknown, or if the service has no such
 // cleanup. [Disk.Assumed] lists what the sources leave open.
-func PlayDisk(r Request, horizon calc.Millis) (*Disk, error) { return playDisk(r, horizon, true) }
+func PlayDisk(r Request, horizon units.Millis) (*Disk, error) { return playDisk(r, horizon, true) }
 
 // SimulateCleanup is [PlayDisk] with an optional disk size. Without one, it assumes that usage stays below all thresholds,
 // and the result has no Size and no Lines.
-func SimulateCleanup(r Request, horizon calc.Millis) (*Disk, error) {
+func SimulateCleanup(r Request, horizon units.Millis) (*Disk, error) {
 	return playDisk(r, horizon, false)
 }
 
 // playDisk implements [PlayDisk] and [SimulateCleanup]. needsSize makes a missing disk size an error.
-func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
+func playDisk(r Request, horizon units.Millis, needsSize bool) (*Disk, error) {
 	d := &Disk{Until: max(horizon, 1)}
-	p := diskSim{d: d, plan: r.Plan().ID, nextPeriodic: calc.Never}
+	p := diskSim{d: d, plan: r.Plan().ID, nextPeriodic: units.Never}
 	if !r.service().Cleans { // only ApsaraMQ deletes data by disk usage
-		return nil, &calc.FieldError{Key: "service", Value: r.service().ID, Problem: "has no known cleanup by disk usage", Nearest: apsaraMQ.ID}
+		return nil, &units.FieldError{Key: "service", Value: r.service().ID, Problem: "has no known cleanup by disk usage", Nearest: apsaraMQ.ID}
 	}
 	disk, known := r.option("disk")
 	if p.plan != "serverless" { // Serverless has no disk size, and so no thresholds
 		if !known && needsSize {
-			return nil, &calc.FieldError{Key: "disk", Problem: "is required, because disk usage decides what is deleted", Hint: "specify the disk size of the whole instance, such as 900GB"}
+			return nil, &units.FieldError{Key: "disk", Problem: "is required, because disk usage decides what is deleted", Hint: "specify the disk size of the whole instance, such as 900GB"}
 		}
-		d.Size, p.size = calc.Bytes(disk), disk
+		d.Size, p.size = units.Bytes(disk), disk
 	}
 	zone, _ := r.option("time.zone")
 	period, _ := r.option("cleanup.period")
-	p.zone, p.period = calc.Millis(zone), calc.Millis(period)
+	p.zone, p.period = units.Millis(zone), units.Millis(period)
 	copies, _ := r.option("copies") // how often a record counts towards the disk: 1 or 3 by default
 	stored, _ := r.option("stored") // bytes in each partition at the start
 	for i := range r.Topics {
@@ -144,7 +145,7 @@ func playDisk(r Request, horizon calc.Millis, needsSize bool) (*Disk, error) {
 		// The simulation treats all partitions of a topic as equal, so a skewed topic counts with its average partition.
 		d.topics = append(d.topics, diskTopic{
 			written: newWritten(t.averagePartition(), stored), name: t.Name, parts: t.partitions(), copies: copies, overhead: overhead, segment: max(segment, 1),
-			retention: calc.Millis(retention), kept: Kept{Topic: t.Name, Configured: calc.Millis(retention), Least: calc.Never},
+			retention: units.Millis(retention), kept: Kept{Topic: t.Name, Configured: units.Millis(retention), Least: units.Never},
 		})
 	}
 	d.sizeless = !known && p.plan != "serverless" // Serverless has no size that could be missing
@@ -217,7 +218,7 @@ func (d *Disk) lines(s *Service, plan string) {
 			continue
 		}
 		for _, g := range rule.Ladder.Rungs {
-			d.Lines = append(d.Lines, Line{g.Percent, calc.Bytes(intmath.MulDivUp(int64(d.Size), g.Percent, 100)), g.Effect, g.Action})
+			d.Lines = append(d.Lines, Line{g.Percent, units.Bytes(intmath.MulDivUp(int64(d.Size), g.Percent, 100)), g.Effect, g.Action})
 		}
 	}
 }

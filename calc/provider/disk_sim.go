@@ -5,9 +5,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // diskTopic is a topic on the disk. Its partitions are identical. deleted counts the segments of all partitions, which
@@ -18,34 +20,34 @@ type diskTopic struct {
 	parts     int64 // partition count
 	copies    int64 // how often a record counts towards the disk
 	overhead  usage.Overhead
-	segment   int64       // segment.bytes
-	retention calc.Millis // negative: no limit
+	segment   int64        // segment.bytes
+	retention units.Millis // negative: no limit
 	deleted   int64
 	history   []deletion
 	kept      Kept
 
 	// The last result of newest, and the bytes that it is for.
-	headWritten calc.Millis
+	headWritten units.Millis
 	headEnd     int64
 }
 
 // deletion is one cleanup of a topic. deleted is the topic's total of deleted segments after it.
 type deletion struct {
-	at      calc.Millis
+	at      units.Millis
 	deleted int64
 	kind    Cleaning
 }
 
 // onDisk returns the disk space that some bytes of the log use, with their copies and the overhead.
 func (t *diskTopic) onDisk(bytes int64) int64 {
-	return int64(t.overhead.On(calc.Bytes(intmath.Mul(bytes, t.copies))))
+	return int64(t.overhead.On(units.Bytes(intmath.Mul(bytes, t.copies))))
 }
 
 // closed returns the number of rolled segments in all partitions, including deleted ones.
-func (t *diskTopic) closed(at calc.Millis) int64 { return t.by(at) / t.segment * t.parts }
+func (t *diskTopic) closed(at units.Millis) int64 { return t.by(at) / t.segment * t.parts }
 
 // expired returns the number of expired segments in all partitions, including deleted ones.
-func (t *diskTopic) expired(at calc.Millis) int64 {
+func (t *diskTopic) expired(at units.Millis) int64 {
 	if t.retention < 0 {
 		return 0
 	}
@@ -57,7 +59,7 @@ func (t *diskTopic) next() int64 { return t.deleted / t.parts }
 
 // newest returns the write time of the newest message in the oldest remaining segment.
 // That is when the segment rolls: a future time for the active segment, and math.MaxInt64 if it never fills up.
-func (t *diskTopic) newest() calc.Millis {
+func (t *diskTopic) newest() units.Millis {
 	if end := (t.next() + 1) * t.segment; end != t.headEnd {
 		t.headEnd, t.headWritten = end, t.when(end)
 	}
@@ -70,13 +72,13 @@ type diskSim struct {
 	size         int64 // of the disk; 0: no thresholds apply
 	internal     int64 // bytes of Kafka's internal topics, which no cleanup deletes
 	plan         string
-	zone         calc.Millis // UTC offset of the daily cleanup
-	period       calc.Millis // cleanup.period
-	now          calc.Millis
-	nextPeriodic calc.Millis // time of the next periodic cleanup; Never while usage is below its threshold
-	protected    bool        // writes are blocked
-	span         int         // index of the entry of d.Spans that contains now
-	goOn         func() bool // returns false if the caller wants to stop
+	zone         units.Millis // UTC offset of the daily cleanup
+	period       units.Millis // cleanup.period
+	now          units.Millis
+	nextPeriodic units.Millis // time of the next periodic cleanup; Never while usage is below its threshold
+	protected    bool         // writes are blocked
+	span         int          // index of the entry of d.Spans that contains now
+	goOn         func() bool  // returns false if the caller wants to stop
 
 	// total is the data written to all topics, including copies. Keeping this sum makes a usage lookup independent of
 	// the number of topics. It is accurate to one byte per topic and copy.
@@ -87,7 +89,7 @@ type diskSim struct {
 }
 
 // used returns the usage at a future time, assuming no event before it.
-func (p *diskSim) used(at calc.Millis) int64 { return p.total.by(at) - p.gone }
+func (p *diskSim) used(at units.Millis) int64 { return p.total.by(at) - p.gone }
 
 // mostPoints limits the points of the summed traffic. Above it, every other point is dropped repeatedly.
 const mostPoints = 4096
@@ -95,7 +97,7 @@ const mostPoints = 4096
 // sum calculates the total traffic of all topics, at the times at which any of them has a point. It returns false if it was
 // stopped.
 func (p *diskSim) sum() bool {
-	var instants []calc.Millis
+	var instants []units.Millis
 	for i := range p.d.topics {
 		for _, a := range p.d.topics[i].source.points {
 			instants = append(instants, a.At)
@@ -128,13 +130,13 @@ func (p *diskSim) sum() bool {
 		}
 		for j, at := range instants {
 			points[j].At = at
-			points[j].Bytes = calc.Bytes(intmath.Add(int64(points[j].Bytes), whole(t.source.by(at))))
+			points[j].Bytes = units.Bytes(intmath.Add(int64(points[j].Bytes), whole(t.source.by(at))))
 		}
 		p.total.source.rate = intmath.Add(p.total.source.rate, whole(t.source.rate))
 		start = intmath.Add(start, whole(t.by(0)))
 	}
 	p.total.source.points = points
-	p.total.played.points = []Arrived{{Bytes: calc.Bytes(start)}}
+	p.total.played.points = []Arrived{{Bytes: units.Bytes(start)}}
 	return true
 }
 
@@ -165,13 +167,13 @@ func (p *diskSim) thresholds() (soft, hard, stop int64) {
 }
 
 // at0400 is the first 04:00 after a time.
-func (p *diskSim) at0400(after calc.Millis) calc.Millis {
-	clock := (int64(calc.Epoch) + int64(p.zone) + int64(after)) % int64(calc.Day)
-	wait := int64(4*calc.Hour) - clock
+func (p *diskSim) at0400(after units.Millis) units.Millis {
+	clock := (int64(core.Epoch) + int64(p.zone) + int64(after)) % int64(units.Day)
+	wait := int64(4*units.Hour) - clock
 	if wait <= 0 { // today's 04:00 has passed
-		wait += int64(calc.Day)
+		wait += int64(units.Day)
 	}
-	return after + calc.Millis(wait)
+	return after + units.Millis(wait)
 }
 
 // stepsBetween is the number of steps between calls of [Request.Yield].
@@ -182,8 +184,8 @@ func (p *diskSim) play() bool {
 	d := p.d
 	// Divide the time into at most diskBuckets spans, which record the minimum and maximum usage. Each begins with an empty range.
 	width := max((d.Until+diskBuckets-1)/diskBuckets, 1)
-	for from := calc.Millis(0); from < d.Until; from += width {
-		d.Spans = append(d.Spans, Span{From: from, To: min(from+width, d.Until), Used: calc.Range[calc.Bytes]{Low: math.MaxInt64, High: math.MinInt64}})
+	for from := units.Millis(0); from < d.Until; from += width {
+		d.Spans = append(d.Spans, Span{From: from, To: min(from+width, d.Until), Used: sim.Range[units.Bytes]{Low: math.MaxInt64, High: math.MinInt64}})
 	}
 	if !p.sum() {
 		return false
@@ -215,7 +217,7 @@ func (p *diskSim) play() bool {
 
 // next returns the time of the next possible event, and whether it is the daily cleanup. That is the earliest of the cleanup by
 // time, the periodic cleanup, a roll that a forced cleanup waits for, and the moment at which usage reaches a threshold.
-func (p *diskSim) next() (at calc.Millis, daily bool) {
+func (p *diskSim) next() (at units.Millis, daily bool) {
 	at = p.d.Until
 	// Cloud storage deletes expired segments once a day, and the other plans soon after they expire.
 	if p.plan == "cloud-storage" {
@@ -259,8 +261,8 @@ func (p *diskSim) next() (at calc.Millis, daily bool) {
 }
 
 // nextExpiry returns the first multiple of cleanup.period at which a rolled segment has expired, or math.MaxInt64.
-func (p *diskSim) nextExpiry() calc.Millis {
-	first := calc.Millis(math.MaxInt64)
+func (p *diskSim) nextExpiry() units.Millis {
+	first := units.Millis(math.MaxInt64)
 	for i := range p.d.topics {
 		t := &p.d.topics[i]
 		if t.retention < 0 {
@@ -274,12 +276,12 @@ func (p *diskSim) nextExpiry() calc.Millis {
 }
 
 // advance moves the clock to the next event.
-func (p *diskSim) advance(at calc.Millis) {
+func (p *diskSim) advance(at units.Millis) {
 	d := p.d
 	// Usage only rises between events, so the usage at a border is an extreme of both spans that meet there.
 	for p.span < len(d.Spans)-1 && d.Spans[p.span].To <= at {
 		border := d.Spans[p.span].To
-		used := calc.Bytes(p.used(border))
+		used := units.Bytes(p.used(border))
 		d.Spans[p.span].include(used)
 		p.span++
 		d.Spans[p.span].include(used)
@@ -288,18 +290,18 @@ func (p *diskSim) advance(at calc.Millis) {
 	p.note()
 }
 
-func (s *Span) include(b calc.Bytes) {
+func (s *Span) include(b units.Bytes) {
 	s.Used.Low, s.Used.High = min(s.Used.Low, b), max(s.Used.High, b)
 }
 
 // note records the current usage in the envelope and the peak.
 func (p *diskSim) note() {
-	used := calc.Bytes(p.used(p.now))
+	used := units.Bytes(p.used(p.now))
 	if p.span < len(p.d.Spans) {
 		p.d.Spans[p.span].include(used)
 	}
 	if used > p.d.Peak.Bytes {
-		p.d.Peak = calc.Moment{At: p.now, Bytes: used}
+		p.d.Peak = sim.Moment{At: p.now, Bytes: used}
 	}
 }
 
@@ -335,12 +337,12 @@ func (p *diskSim) clean(daily bool) {
 func (p *diskSim) periodic(from int64, do func()) {
 	switch {
 	case p.used(p.now) < from:
-		p.nextPeriodic = calc.Never
-	case p.nextPeriodic == calc.Never || p.nextPeriodic <= p.now: // usage has just reached from, or a period has passed
+		p.nextPeriodic = units.Never
+	case p.nextPeriodic == units.Never || p.nextPeriodic <= p.now: // usage has just reached from, or a period has passed
 		do()
 		p.nextPeriodic = p.now + p.period
 		if p.used(p.now) < from {
-			p.nextPeriodic = calc.Never
+			p.nextPeriodic = units.Never
 		}
 	}
 }
@@ -349,7 +351,7 @@ func (p *diskSim) periodic(from int64, do func()) {
 func (p *diskSim) mark(kind Cleaning, segments int64, freed int64) {
 	p.d.Counts[kind]++
 	if len(p.d.Marks) < maxMarks { // Counts stays complete when the list is full
-		p.d.Marks = append(p.d.Marks, Mark{p.now, kind, segments, calc.Bytes(freed), calc.Bytes(freed), calc.Bytes(p.used(p.now))})
+		p.d.Marks = append(p.d.Marks, Mark{p.now, kind, segments, units.Bytes(freed), units.Bytes(freed), units.Bytes(p.used(p.now))})
 	}
 }
 
@@ -446,8 +448,8 @@ func (p *diskSim) oldest(kind Cleaning, below int64) (segments, freed int64) {
 
 // head is a topic's oldest remaining segment.
 type head struct {
-	newest    calc.Millis
-	retention calc.Millis
+	newest    units.Millis
+	retention units.Millis
 	topic     int
 }
 
@@ -482,7 +484,7 @@ func (p *diskSim) purge() {
 		p.heads = nil
 		p.mark(Purge, segments, freed)
 		if n := len(p.d.Marks); n > 0 && p.d.Marks[n-1].At == p.now { // mark adds nothing to a full list
-			p.d.Marks[n-1].FreedMost = calc.Bytes(max(most, freed))
+			p.d.Marks[n-1].FreedMost = units.Bytes(max(most, freed))
 		}
 	}
 }
@@ -521,9 +523,9 @@ func (d *Disk) finish() {
 }
 
 // up rounds a time up to a multiple of every. Never stays as it is.
-func up(at, every calc.Millis) calc.Millis {
-	if at > calc.Never-every {
-		return calc.Never
+func up(at, every units.Millis) units.Millis {
+	if at > units.Never-every {
+		return units.Never
 	}
 	return (at + every - 1) / every * every
 }

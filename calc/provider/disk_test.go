@@ -9,15 +9,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
-const gb = calc.Bytes(1_000_000_000)
+const gb = units.Bytes(1_000_000_000)
 
 // even is a topic with even traffic, in bytes a second for each partition.
-func even(name string, partitions int64, rate calc.ByteRate, settings ...string) Topic {
+func even(name string, partitions int64, rate units.ByteRate, settings ...string) Topic {
 	t := Topic{Name: name, Partitions: partitions, Traffic: &Traffic{Mean: rate, Busiest: rate}}
 	for i := 0; i < len(settings); i += 2 {
 		if err := t.Set(settings[i], settings[i+1]); err != nil {
@@ -36,30 +37,30 @@ func apsara(t *testing.T, options string, topics ...Topic) Request {
 	return r
 }
 
-func days(m calc.Millis) float64 { return float64(m) / float64(calc.Day) }
+func days(m units.Millis) float64 { return float64(m) / float64(units.Day) }
 
 // From 83 % on one purge takes up to 10 % of each partition, in whole segments: 756 GB become 680.4 to 684 GB.
 func TestLocalStoragePurges(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "plan=local-storage disk=900GB stored=31500MB", even("t", 24, 0, "segment.bytes", "1GB", "retention.ms", "168h"))
-	d, err := PlayDisk(r, calc.Hour)
+	d, err := PlayDisk(r, units.Hour)
 	require.NoError(t, err)
 	require.Len(t, d.Marks, 1)
 	m := d.Marks[0]
 	assert.Equal(t, Purge, m.Kind)
-	assert.Equal(t, calc.Millis(0), m.At)
+	assert.Equal(t, units.Millis(0), m.At)
 	assert.Equal(t, int64(72), m.Segments, "three of each of 24 partitions")
-	assert.GreaterOrEqual(t, m.Used, calc.Bytes(680_400_000_000))
+	assert.GreaterOrEqual(t, m.Used, units.Bytes(680_400_000_000))
 	assert.LessOrEqual(t, m.Used, 684*gb)
 	assert.Equal(t, "76.0", percent(int64(m.Used), int64(d.Size)))
 	// The source does not say how a tenth is rounded: both ends are told.
 	assert.Equal(t, 72*gb, m.Freed)
-	assert.Equal(t, calc.Bytes(75_600_000_000), m.FreedMost, "a tenth of 756 GB")
-	assert.Equal(t, calc.Bytes(680_400_000_000), m.Used-(m.FreedMost-m.Freed))
+	assert.Equal(t, units.Bytes(75_600_000_000), m.FreedMost, "a tenth of 756 GB")
+	assert.Equal(t, units.Bytes(680_400_000_000), m.Used-(m.FreedMost-m.Freed))
 	assert.Contains(t, strings.Join(d.Assumed, "\n"), "so 680 GB to 684 GB stay in use")
 	// The cloud's thresholds are others, and are not mixed in.
 	r = apsara(t, "plan=cloud-storage disk=900GB stored=31500MB", even("t", 24, 0, "segment.bytes", "1GB", "retention.ms", "168h"))
-	d, err = PlayDisk(r, calc.Hour)
+	d, err = PlayDisk(r, units.Hour)
 	require.NoError(t, err)
 	assert.Empty(t, d.Marks, "84 % is below 85, and nothing has expired")
 }
@@ -73,7 +74,7 @@ func TestLowRateKeepsExpired(t *testing.T) {
 		least, most float64
 	}{{"1GB", 14.57, 15.58}, {"1GiB", 15.4, 16.44}} {
 		r := apsara(t, "disk=900GB", even("t", 1, 1000, "segment.bytes", c.segment))
-		d, err := PlayDisk(r, 17*calc.Day)
+		d, err := PlayDisk(r, 17*units.Day)
 		require.NoError(t, err)
 		require.NotEmpty(t, d.Marks)
 		assert.Equal(t, Daily, d.Marks[0].Kind)
@@ -83,14 +84,14 @@ func TestLowRateKeepsExpired(t *testing.T) {
 		assert.Equal(t, age-1, d.Kept[0].Most, "the first byte came within the first millisecond")
 
 		// Why is it still there?
-		why, err := d.Why("t", 1, 5*calc.Day)
+		why, err := d.Why("t", 1, 5*units.Day)
 		require.NoError(t, err)
 		assert.True(t, why.Still)
 		assert.Contains(t, why.Because, "in the active segment")
-		why, err = d.Why("t", 1, why.Closes+calc.Hour)
+		why, err = d.Why("t", 1, why.Closes+units.Hour)
 		require.NoError(t, err)
 		assert.Contains(t, why.Because, "With retention.ms=3d, the segment expires at")
-		why, err = d.Why("t", 1, why.Expires+calc.Minute)
+		why, err = d.Why("t", 1, why.Expires+units.Minute)
 		require.NoError(t, err)
 		assert.Contains(t, why.Because, "It will be deleted at")
 		assert.Equal(t, age, why.Gone)
@@ -101,9 +102,9 @@ func TestLowRateKeepsExpired(t *testing.T) {
 		assert.Equal(t, [3]int64{1, 0, 1}, [3]int64{why.Open, why.Closed, why.Eligible})
 		assert.Equal(t, "At that time the topic has 1 active segment, 0 rolled segments within retention, and 1 expired segment awaiting cleanup.", why.Segments())
 		utc := apsara(t, "disk=900GB time.zone=0", even("t", 1, 1000, "segment.bytes", c.segment))
-		known, err := PlayDisk(utc, 17*calc.Day)
+		known, err := PlayDisk(utc, 17*units.Day)
 		require.NoError(t, err)
-		sure, err := known.Why("t", 1, why.Expires+calc.Minute)
+		sure, err := known.Why("t", 1, why.Expires+units.Minute)
 		require.NoError(t, err)
 		assert.True(t, sure.Between.Empty(), "the zone is given")
 		assert.NotContains(t, sure.Because, "In any time zone")
@@ -119,17 +120,17 @@ func TestDailyAtFour(t *testing.T) {
 	t.Parallel()
 	for _, zone := range []string{"0", "8h", "-3h30min"} {
 		r := apsara(t, "disk=10TB time.zone="+zone, even("t", 2, 5_000_000))
-		d, err := PlayDisk(r, 10*calc.Day)
+		d, err := PlayDisk(r, 10*units.Day)
 		require.NoError(t, err)
 		require.NotEmpty(t, d.Marks)
 		shift, _ := r.option("time.zone")
 		for _, m := range d.Marks {
 			assert.Equal(t, Daily, m.Kind)
-			assert.Equal(t, 4*calc.Hour, (calc.Epoch+calc.Millis(shift)+m.At)%calc.Day)
+			assert.Equal(t, 4*units.Hour, (core.Epoch+units.Millis(shift)+m.At)%units.Day)
 		}
 		assert.Len(t, d.Marks, 7, "from the fourth day on")
-		assert.GreaterOrEqual(t, d.Kept[0].Least, 72*calc.Hour)
-		assert.LessOrEqual(t, d.Kept[0].Most, 97*calc.Hour)
+		assert.GreaterOrEqual(t, d.Kept[0].Least, 72*units.Hour)
+		assert.LessOrEqual(t, d.Kept[0].Most, 97*units.Hour)
 		assert.Zero(t, d.Kept[0].Forced)
 		assert.Zero(t, Decide(Check(r)).Error)
 	}
@@ -139,7 +140,7 @@ func TestDailyAtFour(t *testing.T) {
 func TestForcedDeletes(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "disk=1000GB", even("a", 4, 1_000_000, "segment.bytes", "1GB"), even("b", 2, 2_000_000, "segment.bytes", "1GB"))
-	d, err := PlayDisk(r, 6*calc.Day)
+	d, err := PlayDisk(r, 6*units.Day)
 	require.NoError(t, err)
 	assert.Positive(t, d.Counts[Forced])
 	assert.Zero(t, d.Counts[Protected])
@@ -147,8 +148,8 @@ func TestForcedDeletes(t *testing.T) {
 	// 8 MB/s fill 850 GB in 29.5 h, and a segment of each partition is always open.
 	for _, k := range d.Kept {
 		assert.Positive(t, k.Forced)
-		assert.Greater(t, k.Least, 27*calc.Hour)
-		assert.Less(t, k.Least, 30*calc.Hour, k.Topic)
+		assert.Greater(t, k.Least, 27*units.Hour)
+		assert.Less(t, k.Least, 30*units.Hour, k.Topic)
 	}
 	v := Decide(Check(r))
 	assert.Equal(t, Lost, v.Effect)
@@ -164,13 +165,13 @@ func TestForcedDeletes(t *testing.T) {
 func TestOpenSegmentsFillTheDisk(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "disk=100GB", even("t", 200, 100_000, "segment.bytes", "1GB"))
-	d, err := PlayDisk(r, 5*calc.Day)
+	d, err := PlayDisk(r, 5*units.Day)
 	require.NoError(t, err)
 	assert.Equal(t, int64(1), d.Counts[Protected])
 	assert.Zero(t, d.Counts[Released])
 	assert.Equal(t, 90*gb, d.Peak.Bytes)
 	assert.Equal(t, Blocked, Decide(Check(r)).Effect)
-	why, err := d.Why("t", calc.Hour, 4*calc.Day)
+	why, err := d.Why("t", units.Hour, 4*units.Day)
 	require.NoError(t, err)
 	assert.Contains(t, why.Because, "never fills up")
 }
@@ -179,24 +180,24 @@ func TestOpenSegmentsFillTheDisk(t *testing.T) {
 func TestServerless(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "plan=serverless", even("t", 10, 10_000_000))
-	d, err := PlayDisk(r, 5*calc.Day)
+	d, err := PlayDisk(r, 5*units.Day)
 	require.NoError(t, err)
 	assert.Zero(t, d.Counts[Forced]+d.Counts[Daily]+d.Counts[Purge]+d.Counts[Protected])
 	assert.Positive(t, d.Counts[Expired])
 	assert.Empty(t, d.Lines)
-	assert.GreaterOrEqual(t, d.Kept[0].Least, 72*calc.Hour)
-	assert.Less(t, d.Kept[0].Least, 72*calc.Hour+11*calc.Minute)
+	assert.GreaterOrEqual(t, d.Kept[0].Least, 72*units.Hour)
+	assert.Less(t, d.Kept[0].Least, 72*units.Hour+11*units.Minute)
 }
 
 func TestDiskErrors(t *testing.T) {
 	t.Parallel()
-	_, err := PlayDisk(apsara(t, "", even("t", 1, 1)), calc.Day)
+	_, err := PlayDisk(apsara(t, "", even("t", 1, 1)), units.Day)
 	assert.ErrorContains(t, err, "disk=")
-	_, err = PlayDisk(apsara(t, "disk=1TB", Topic{Name: "t"}), calc.Day)
+	_, err = PlayDisk(apsara(t, "disk=1TB", Topic{Name: "t"}), units.Day)
 	assert.ErrorContains(t, err, "write throughput of topic t is required")
-	_, err = PlayDisk(Request{}, calc.Day)
+	_, err = PlayDisk(Request{}, units.Day)
 	assert.ErrorContains(t, err, "no known cleanup by disk usage")
-	d, err := PlayDisk(apsara(t, "disk=1TB", even("t", 1, 1)), calc.Day)
+	d, err := PlayDisk(apsara(t, "disk=1TB", even("t", 1, 1)), units.Day)
 	require.NoError(t, err)
 	assert.Len(t, d.Assumed, 4)
 	_, err = d.Why("x", 0, 1)
@@ -207,10 +208,10 @@ func TestDiskErrors(t *testing.T) {
 
 // slowDisk plays the cloud's rules second by second, each partition for itself: an obvious model that shares nothing with
 // the fast one but the rules.
-func slowDisk(disk int64, topics []Topic, segment, retention int64, until calc.Millis) (peak int64, freed int64) {
+func slowDisk(disk int64, topics []Topic, segment, retention int64, until units.Millis) (peak int64, freed int64) {
 	type part struct {
 		rate, written, gone int64
-		closed              []calc.Millis
+		closed              []units.Millis
 	}
 	var parts []*part
 	for _, t := range topics {
@@ -224,16 +225,16 @@ func slowDisk(disk int64, topics []Topic, segment, retention int64, until calc.M
 		}
 		return sum
 	}
-	for at := calc.Second; at < until; at += calc.Second {
+	for at := units.Second; at < until; at += units.Second {
 		for _, p := range parts {
 			for p.written += p.rate; p.written/segment > int64(len(p.closed)); {
 				p.closed = append(p.closed, at)
 			}
 		}
 		peak = max(peak, used())
-		if (calc.Epoch+at)%calc.Day == 4*calc.Hour && used()*100 < disk*75 {
+		if (core.Epoch+at)%units.Day == 4*units.Hour && used()*100 < disk*75 {
 			for _, p := range parts {
-				for p.gone < int64(len(p.closed)) && p.closed[p.gone]+calc.Millis(retention) <= at {
+				for p.gone < int64(len(p.closed)) && p.closed[p.gone]+units.Millis(retention) <= at {
 					p.gone++
 					freed += segment
 				}
@@ -265,7 +266,7 @@ func TestDiskAgreesWithASlowModel(t *testing.T) {
 		var topics []Topic
 		for i := range rapid.IntRange(1, 3).Draw(t, "topics") {
 			topics = append(topics, even(fmt.Sprint("t", i), rapid.Int64Range(1, 4).Draw(t, "partitions"),
-				calc.ByteRate(rapid.Int64Range(10, 400).Draw(t, "kB/s")*1000), "segment.bytes", fmt.Sprint(segment), "retention.ms", "24h"))
+				units.ByteRate(rapid.Int64Range(10, 400).Draw(t, "kB/s")*1000), "segment.bytes", fmt.Sprint(segment), "retention.ms", "24h"))
 		}
 		copies := rapid.Int64Range(1, 3).Draw(t, "copies") // the slow model has one, on its share of the disk
 		r, err := Parse(&apsaraMQ, fmt.Sprintf("disk=%d copies=%d cleanup.period=1d", disk*copies, copies))
@@ -273,7 +274,7 @@ func TestDiskAgreesWithASlowModel(t *testing.T) {
 			t.Fatal(err)
 		}
 		r.Topics = topics
-		until := calc.Millis(rapid.Int64Range(30, 70).Draw(t, "hours")) * calc.Hour
+		until := units.Millis(rapid.Int64Range(30, 70).Draw(t, "hours")) * units.Hour
 		d, err := PlayDisk(r, until)
 		if err != nil {
 			t.Fatal(err)
@@ -281,7 +282,7 @@ func TestDiskAgreesWithASlowModel(t *testing.T) {
 		if d.Counts[Periodic] > 0 || d.Counts[Protected] > 0 {
 			t.Skip("the slow model does not play these")
 		}
-		peak, freed := slowDisk(disk, topics, segment, int64(24*calc.Hour), until)
+		peak, freed := slowDisk(disk, topics, segment, int64(24*units.Hour), until)
 		var fast int64
 		for i := range d.topics {
 			fast += d.topics[i].deleted * segment
@@ -295,10 +296,10 @@ func TestDiskAgreesWithASlowModel(t *testing.T) {
 func TestEnvelope(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "disk=1000GB", even("a", 4, 1_000_000, "segment.bytes", "1GB"))
-	d, err := PlayDisk(r, 9*calc.Day)
+	d, err := PlayDisk(r, 9*units.Day)
 	require.NoError(t, err)
-	at := calc.Millis(0)
-	var peak calc.Bytes
+	at := units.Millis(0)
+	var peak units.Bytes
 	for _, s := range d.Spans {
 		assert.Equal(t, at, s.From)
 		assert.LessOrEqual(t, s.Used.Low, s.Used.High)
@@ -319,12 +320,12 @@ func TestCourseFollowsTraffic(t *testing.T) {
 	require.NoError(t, err)
 	d, err := PlayDisk(r, r.Horizon())
 	require.NoError(t, err)
-	assert.Equal(t, 8*calc.Day, r.Horizon())
-	s, err := calc.NewScenario(r.Topics[0].Config)
+	assert.Equal(t, 8*units.Day, r.Horizon())
+	s, err := core.NewScenario(r.Topics[0].Config)
 	require.NoError(t, err)
-	arrived := s.Arrivals(calc.Day)
+	arrived := s.Arrivals(units.Day)
 	for i, b := range arrived {
-		assert.InDelta(t, int64(b), d.topics[0].by(calc.Millis(i)*calc.Day), float64(b)/500+2e6)
+		assert.InDelta(t, int64(b), d.topics[0].by(units.Millis(i)*units.Day), float64(b)/500+2e6)
 	}
 }
 
@@ -335,7 +336,7 @@ func BenchmarkThousandTopics(b *testing.B) {
 		r.Topics = append(r.Topics, even(fmt.Sprint("t", i), 3, 50_000))
 	}
 	for b.Loop() {
-		if _, err := PlayDisk(r, 30*calc.Day); err != nil {
+		if _, err := PlayDisk(r, 30*units.Day); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -346,11 +347,11 @@ func TestPurgeRoundsDown(t *testing.T) {
 	t.Parallel()
 	for stored, want := range map[string]int64{"29GB": 2, "30GB": 3, "9GB": 0, "10GB": 1} {
 		// 84 % of the disk, whatever is stored.
-		b, err := calc.ParseBytes(stored)
+		b, err := units.ParseBytes(stored)
 		require.NoError(t, err)
 		disk := b * 100 / 84
 		r := apsara(t, fmt.Sprintf("plan=local-storage disk=%d stored=%s", disk, stored), even("t", 1, 0, "segment.bytes", "1GB", "retention.ms", "168h"))
-		d, err := PlayDisk(r, calc.Second)
+		d, err := PlayDisk(r, units.Second)
 		require.NoError(t, err)
 		assert.Equal(t, want, d.topics[0].deleted, stored)
 	}
@@ -367,7 +368,7 @@ func TestForcedTakesTheOldest(t *testing.T) {
 			partitions := rapid.Int64Range(1, 5).Draw(t, "partitions")
 			segment := rapid.Int64Range(100, 1500).Draw(t, "segment, MB") * 1_000_000
 			sum += partitions * stored * 1e9
-			topics = append(topics, even(fmt.Sprint("t", i), partitions, calc.ByteRate(rapid.Int64Range(1, 3000).Draw(t, "kB/s")*1000),
+			topics = append(topics, even(fmt.Sprint("t", i), partitions, units.ByteRate(rapid.Int64Range(1, 3000).Draw(t, "kB/s")*1000),
 				"segment.bytes", fmt.Sprint(segment), "retention.ms", "480h"))
 		}
 		disk := sum * 100 / rapid.Int64Range(70, 300).Draw(t, "percent")
@@ -381,7 +382,7 @@ func TestForcedTakesTheOldest(t *testing.T) {
 			t.Fatal(err)
 		}
 		line := intmath.MulDivUp(disk, 85, 100)
-		used, last, closed := int64(0), calc.Millis(-1<<62), false
+		used, last, closed := int64(0), units.Millis(-1<<62), false
 		var smallest int64 = 1 << 62
 		for i := range d.topics {
 			one := &d.topics[i]
@@ -414,10 +415,10 @@ func BenchmarkThousandForced(b *testing.B) {
 	r := Request{Service: &apsaraMQ}
 	_ = r.Set("disk", "10TB")
 	for i := range 1000 {
-		r.Topics = append(r.Topics, even(fmt.Sprint("t", i), 3, calc.ByteRate(40_000+20*i)))
+		r.Topics = append(r.Topics, even(fmt.Sprint("t", i), 3, units.ByteRate(40_000+20*i)))
 	}
 	for b.Loop() {
-		if _, err := PlayDisk(r, 30*calc.Day); err != nil {
+		if _, err := PlayDisk(r, 30*units.Day); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -427,12 +428,12 @@ func BenchmarkThousandForced(b *testing.B) {
 func TestProtectedAndReleased(t *testing.T) {
 	t.Parallel()
 	r := apsara(t, "plan=local-storage disk=12GB", even("t", 2, 60_000, "segment.bytes", "1GB", "retention.ms", "24h"))
-	d, err := PlayDisk(r, 10*calc.Day)
+	d, err := PlayDisk(r, 10*units.Day)
 	require.NoError(t, err)
 	assert.Positive(t, d.Counts[Protected])
 	assert.Positive(t, d.Counts[Released])
 	assert.Zero(t, d.Counts[Purge], "a tenth of 5 GB is no whole segment")
-	assert.LessOrEqual(t, d.Peak.Bytes, calc.Bytes(10_560_000_000+120), "a millisecond more")
+	assert.LessOrEqual(t, d.Peak.Bytes, units.Bytes(10_560_000_000+120), "a millisecond more")
 	refused := int64(0)
 	for i, m := range d.Marks {
 		if m.Kind == Released {

@@ -1,6 +1,9 @@
 package provider
 
-import "github.com/partsize/partsize/calc"
+import (
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
+)
 
 var (
 	hubsTiers   = Source{Title: "Microsoft: Event Hubs quotas by tier (azure-docs, event-hubs-tier-limits)", URL: "https://learn.microsoft.com/azure/event-hubs/event-hubs-quotas", Edition: "2022", Read: ReadOn, Confidence: PageRead}
@@ -21,7 +24,7 @@ var eventHubs = Service{
 		{ID: "premium", Name: "Premium", Upgrades: []string{"dedicated"}},
 		{ID: "dedicated", Name: "Dedicated"},
 	},
-	Defaults: []calc.Pair{{Key: "retention.ms", Value: "24h"}},
+	Defaults: []core.Pair{{Key: "retention.ms", Value: "24h"}},
 	Rules: []Rule{
 		{ID: "basic.kafka", Says: "The Basic tier has no Kafka endpoint.", Plans: []string{"basic"}, Effect: Refused,
 			Bound: &Bound{Key: "plan", Least: noLeast, Most: noMost, OneOf: []string{"standard", "premium", "dedicated"}}, Source: hubsFAQ,
@@ -60,16 +63,16 @@ var eventHubs = Service{
 			Bound: &Bound{Key: "stored.partition", Least: noLeast, Most: 250 * gigabyte}, Source: hubsStorage,
 			Pass: "cleanup.policy=compact,delete retention.bytes=200GB", Break: "cleanup.policy=compact,delete retention.bytes=300GB"},
 		{ID: "basic.retention.ms", Says: "The maximum retention is 1 day.", Plans: []string{"basic"}, When: Deleting, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 1 * int64(calc.Day)}, Source: hubsTiers,
+			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 1 * int64(units.Day)}, Source: hubsTiers,
 			Pass: "plan=basic retention.ms=1d", Break: "plan=basic retention.ms=100d"},
 		{ID: "standard.retention.ms", Says: "The maximum retention is 7 days.", Plans: []string{"standard"}, When: Deleting, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 7 * int64(calc.Day)}, Source: hubsTiers,
+			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 7 * int64(units.Day)}, Source: hubsTiers,
 			Pass: "plan=standard retention.ms=1d", Break: "plan=standard retention.ms=100d"},
 		{ID: "premium.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"premium"}, When: Deleting, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(calc.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
+			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(units.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
 			Pass: "plan=premium retention.ms=1d", Break: "plan=premium retention.ms=100d"},
 		{ID: "dedicated.retention.ms", Says: "The maximum retention is 90 days. Unlimited retention (−1) requires a size limit.", Plans: []string{"dedicated"}, When: Deleting, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(calc.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
+			Bound: &Bound{Key: "retention.ms", Least: noLeast, Most: 90 * int64(units.Day), EndlessWith: "retention.bytes"}, Source: hubsTiers,
 			Pass: "plan=dedicated retention.ms=1d", Break: "plan=dedicated retention.ms=100d"},
 		{ID: "basic.partitions", Says: "The maximum is 32 partitions per event hub.", Plans: []string{"basic"}, Effect: Refused,
 			Bound: &Bound{Key: "partitions", Least: noLeast, Most: 32}, Source: hubsTiers,

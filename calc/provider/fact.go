@@ -3,37 +3,37 @@ package provider
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // Fact is a derived quantity that a rule can limit, such as the total number of partitions.
 type Fact struct {
 	Key, Label string
-	Kind       calc.Kind // KindCount, KindSize, KindRate or KindDuration
+	Kind       core.Kind // KindCount, KindSize, KindRate or KindDuration
 	Instance   bool      // of the whole instance, not of a topic
 }
 
 // facts lists the derived quantities. Peak ingress is the average over the busiest minute.
 var facts = []Fact{
-	{"partitions.total", "the total partition count", calc.KindCount, true},
-	{"partitions.compacted", "the partition count of compacted topics", calc.KindCount, true},
-	{"partitions.uncompacted", "the partition count of non-compacted topics", calc.KindCount, true},
-	{"topics.total", "the topic count", calc.KindCount, true},
-	{"topics.unit", "the topic count per unit", calc.KindCount, true},
-	{"records.unit", "the peak number of records per second and unit", calc.KindCount, true},
-	{"stored.partition", "the size of a partition", calc.KindSize, false},
-	{"partitions.unit", "the partition count per unit", calc.KindCount, true},
-	{"partitions.broker", "the replica count on the fullest broker", calc.KindCount, true},
-	{"traffic.total", "peak ingress", calc.KindRate, true},
-	{"traffic.total.mean", "average ingress", calc.KindRate, true},
-	{"traffic.partition", "peak ingress per partition", calc.KindRate, false},
-	{"traffic.broker", "average writes of the busiest broker, with replication", calc.KindRate, true},
-	{"traffic.unit", "peak ingress per unit", calc.KindRate, true},
-	{"stored.total", "stored data before replication", calc.KindSize, true},
-	{"stored.unit", "stored data per unit", calc.KindSize, true},
-	{"segment.fill", "the time to fill a segment", calc.KindDuration, false},
-	{"disk.vcpu", "the disk size per vCPU", calc.KindSize, true},
+	{"partitions.total", "the total partition count", core.KindCount, true},
+	{"partitions.compacted", "the partition count of compacted topics", core.KindCount, true},
+	{"partitions.uncompacted", "the partition count of non-compacted topics", core.KindCount, true},
+	{"topics.total", "the topic count", core.KindCount, true},
+	{"topics.unit", "the topic count per unit", core.KindCount, true},
+	{"records.unit", "the peak number of records per second and unit", core.KindCount, true},
+	{"stored.partition", "the size of a partition", core.KindSize, false},
+	{"partitions.unit", "the partition count per unit", core.KindCount, true},
+	{"partitions.broker", "the replica count on the fullest broker", core.KindCount, true},
+	{"traffic.total", "peak ingress", core.KindRate, true},
+	{"traffic.total.mean", "average ingress", core.KindRate, true},
+	{"traffic.partition", "peak ingress per partition", core.KindRate, false},
+	{"traffic.broker", "average writes of the busiest broker, with replication", core.KindRate, true},
+	{"traffic.unit", "peak ingress per unit", core.KindRate, true},
+	{"stored.total", "stored data before replication", core.KindSize, true},
+	{"stored.unit", "stored data per unit", core.KindSize, true},
+	{"segment.fill", "the time to fill a segment", core.KindDuration, false},
+	{"disk.vcpu", "the disk size per vCPU", core.KindSize, true},
 }
 
 func factOf(key string) (*Fact, bool) {
@@ -51,7 +51,7 @@ type amount struct {
 	text  string // the value as text
 	given bool
 	known bool
-	kind  calc.Kind
+	kind  core.Kind
 	word  bool // the value is a word, and n is meaningless
 }
 
@@ -61,7 +61,7 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	if o, ok := OptionOf(key); ok {
 		n, known := r.option(key)
 		text := r.text(key)
-		if o.Kind == calc.KindWord { // such as plan or edition
+		if o.Kind == core.KindWord { // such as plan or edition
 			word := strings.ToLower(strings.TrimSpace(text))
 			switch {
 			case key == "plan":
@@ -82,7 +82,7 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 		// A fact is calculated, so a verdict must not label it as a default, which it does unless given is set.
 		return amount{n: n, text: show(f.Kind, n), given: true, known: known, kind: f.Kind}
 	}
-	row, _, ok := calc.SettingOf(key)
+	row, _, ok := core.SettingOf(key)
 	if !ok {
 		// A service's own config, which Kafka does not have. It has no known default.
 		text, given := t.Config.Given(key)
@@ -90,12 +90,12 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	}
 	text, given := r.setting(t, key)
 	switch row.Kind {
-	case calc.KindFlag:
+	case core.KindFlag:
 		// A flag needs both forms. A bound compares its word with "false", and a rule on changes compares n, in which true (1) is higher
 		// than false (0).
 		n, _ := r.number(t, key)
 		return amount{n: n, text: strings.ToLower(strings.TrimSpace(text)), given: given, known: true, word: true}
-	case calc.KindWord, calc.KindWords, calc.KindText:
+	case core.KindWord, core.KindWords, core.KindText:
 		return amount{text: strings.ToLower(strings.ReplaceAll(text, " ", "")), given: given, known: true, word: true} // "compact, delete" loses its space
 	}
 	n, known := r.number(t, key)

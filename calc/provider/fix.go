@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -16,7 +16,7 @@ type Fix struct {
 	// Key and Value are the main change, as arguments of [Request.Set]. Key is NAME:key for one of several topics. It is
 	// empty if the fix only removes settings.
 	Key, Value string
-	Also       []calc.Pair // further changes, without which the main change would cause another finding
+	Also       []core.Pair // further changes, without which the main change would cause another finding
 	Unset      []string    // settings to remove
 	Loses      bool        // the topic retains less data afterwards
 	// OnlyExpired limits Loses to records that are past their retention, as with a smaller segment.
@@ -45,17 +45,17 @@ func (f Fix) of(t *Topic) Fix {
 }
 
 // changes returns the keys and values that the fix sets.
-func (f Fix) changes() []calc.Pair {
+func (f Fix) changes() []core.Pair {
 	if f.Key == "" {
 		return f.Also
 	}
-	return append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)
+	return append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)
 }
 
 // with combines two fixes. It returns false if both change the same key.
 func (f Fix) with(g Fix) (Fix, bool) {
 	for _, p := range g.changes() {
-		if slices.ContainsFunc(f.changes(), func(q calc.Pair) bool { return q.Key == p.Key }) {
+		if slices.ContainsFunc(f.changes(), func(q core.Pair) bool { return q.Key == p.Key }) {
 			return f, false
 		}
 	}
@@ -315,7 +315,7 @@ func (r *Request) lossIn(other *Request) (loss effect.Loss, shortened []*Topic) 
 func (r *Request) config(t *Topic) effect.Config {
 	c := effect.Config{}
 	for _, key := range effect.DeletingKeys() {
-		var in calc.Input
+		var in core.Input
 		text, _ := r.setting(t, key)
 		if text != "" {
 			_ = in.Set(key, text) // an invalid value is reported elsewhere, and left out here

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
 
@@ -40,10 +40,10 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 			context := fmt.Sprintf("%s %s: %q for %q", s.ID, text, f.Text, v.Sentence)
 			fixed, err := Parse(s, withFix(text, f))
 			require.NoError(t, err, context)
-			if slices.Contains(f.changes(), calc.Pair{Key: reassign.Key, Value: reassign.Value}) {
+			if slices.Contains(f.changes(), core.Pair{Key: reassign.Key, Value: reassign.Value}) {
 				fixed.balance(true)
 			}
-			require.NoError(t, calc.ValidateTopic(fixed.Input(0)), context)
+			require.NoError(t, core.ValidateTopic(fixed.Input(0)), context)
 			fixed.prepare()
 			for _, after := range fixed.evaluate() {
 				// A retention time that reaches the recommended usage would delete more than the service does.

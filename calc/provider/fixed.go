@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -123,7 +123,7 @@ func (r *Request) notEditable(rule *Rule, t *Topic) *Verdict {
 
 // isDefault reports whether a value is Kafka's default for a setting.
 func isDefault(key, value string) bool {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	n, err := parseSetting(&row, value)
 	standard, _ := parseSetting(&row, row.Default)
 	// Numbers are compared by value, so that 7d equals 604800000. Words are compared as text.
@@ -160,7 +160,7 @@ func (r *Request) hasFixedRule(key string) bool {
 // topicKeys returns the keys that Kafka accepts as topic overrides.
 var topicKeys = sync.OnceValue(func() (keys []string) {
 	producer := []string{"batch.size", "linger.ms", "enable.idempotence"}
-	for _, s := range calc.Settings() {
+	for _, s := range core.Settings() {
 		// The table also has Partsize's own keys, and those of brokers and producers.
 		if !s.Own && !s.Broker && !slices.Contains(producer, s.Key) {
 			keys = append(keys, s.Key)

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func ibm(t *testing.T, text string) Request {
@@ -25,8 +26,8 @@ func ibmAccount(t *testing.T, text string) Account {
 }
 
 // gib is bytes in GiB with two digits, as the page's figures are compared with.
-func gib(b calc.Bytes) string {
-	hundredths := (int64(b)*100 + int64(calc.GiB)/2) / int64(calc.GiB)
+func gib(b units.Bytes) string {
+	hundredths := (int64(b)*100 + int64(units.GiB)/2) / int64(units.GiB)
 	return fmt.Sprintf("%d.%02d", hundredths/100, hundredths%100)
 }
 
@@ -38,7 +39,7 @@ func TestIBMExamples(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		retention, segment string
-		reserved           calc.Bytes
+		reserved           units.Bytes
 		gib                string // of reserved
 		page               string // its words
 		pageWithout        string // what its figure is made of: retention.bytes + log.segment.size, in GiB, without the indexes
@@ -52,11 +53,11 @@ func TestIBMExamples(t *testing.T) {
 		d := a.Topics[0]
 		assert.Equal(t, c.reserved, d.Each, c)
 		assert.Equal(t, c.gib, gib(d.Each), c)
-		retention, _ := calc.ParseBytes(c.retention)
-		segment, _ := calc.ParseBytes(c.segment)
+		retention, _ := units.ParseBytes(c.retention)
+		segment, _ := units.ParseBytes(c.segment)
 		assert.Equal(t, c.pageWithout, gib(retention+segment), c.page)
-		assert.Equal(t, 2*10*calc.MiB*(retention/segment+1), d.Each-retention-segment, "what the page's figure leaves out: the indexes")
-		sum := calc.Bytes(0)
+		assert.Equal(t, 2*10*units.MiB*(retention/segment+1), d.Each-retention-segment, "what the page's figure leaves out: the indexes")
+		sum := units.Bytes(0)
 		for _, term := range d.Terms {
 			sum += term.Bytes
 			assert.NotEmpty(t, term.Formula)
@@ -64,36 +65,36 @@ func TestIBMExamples(t *testing.T) {
 		assert.Equal(t, d.Each, sum, "the terms add up")
 	}
 	// The defaults: 1,596 MiB.
-	assert.Equal(t, 1596*calc.MiB, ibmAccount(t, "partitions=1").Reserved)
+	assert.Equal(t, 1596*units.MiB, ibmAccount(t, "partitions=1").Reserved)
 }
 
 // Reference: the same page, the first example: 200 MB a day for 5 days are 1 GB, and 100 MB for each of 10 partitions.
 func TestIBMDailyVolume(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, calc.Bytes(1_000_000_000), RetentionBytes(200_000_000, 5*calc.Day, 1))
-	assert.Equal(t, calc.Bytes(100_000_000), RetentionBytes(200_000_000, 5*calc.Day, 10))
-	assert.Equal(t, calc.Bytes(1), RetentionBytes(1, calc.Day, 3), "rounded up")
-	assert.Equal(t, calc.Bytes(1<<63-1), RetentionBytes(1<<60, 36500*calc.Day, 1), "held at the most there is")
+	assert.Equal(t, units.Bytes(1_000_000_000), RetentionBytes(200_000_000, 5*units.Day, 1))
+	assert.Equal(t, units.Bytes(100_000_000), RetentionBytes(200_000_000, 5*units.Day, 10))
+	assert.Equal(t, units.Bytes(1), RetentionBytes(1, units.Day, 3), "rounded up")
+	assert.Equal(t, units.Bytes(1<<63-1), RetentionBytes(1<<60, 36500*units.Day, 1), "held at the most there is")
 	a := ibmAccount(t, "daily.volume=200MB keep=5d partitions=10")
-	assert.Equal(t, 100_000_000+512*calc.MiB+20*calc.MiB, a.Topics[0].Each)
+	assert.Equal(t, 100_000_000+512*units.MiB+20*units.MiB, a.Topics[0].Each)
 	a = ibmAccount(t, "daily.volume=200MB keep=5d partitions=10 retention.bytes=1GiB")
-	assert.Equal(t, 1596*calc.MiB, a.Topics[0].Each, "what is given goes before")
+	assert.Equal(t, 1596*units.MiB, a.Topics[0].Each, "what is given goes before")
 }
 
 // Compact is flat, compact,delete is not; order and blanks do not matter.
 func TestIBMCompact(t *testing.T) {
 	t.Parallel()
 	a := ibmAccount(t, "cleanup.policy=compact retention.bytes=50GiB partitions=3 replication.factor=3")
-	assert.Equal(t, calc.Bytes(3_221_225_472), a.Reserved)
+	assert.Equal(t, units.Bytes(3_221_225_472), a.Reserved)
 	assert.True(t, a.Topics[0].Flat)
 	assert.Equal(t, []string{"retention.bytes"}, a.Topics[0].Ignored)
 	for _, policy := range []string{"compact,delete", "delete,compact", "delete, compact"} {
 		r := Request{Service: &ibmEventStreams}
-		for _, p := range []calc.Pair{{Key: "cleanup.policy", Value: policy}, {Key: "retention.bytes", Value: "50GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "partitions", Value: "3"}} {
+		for _, p := range []core.Pair{{Key: "cleanup.policy", Value: policy}, {Key: "retention.bytes", Value: "50GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "partitions", Value: "3"}} {
 			require.NoError(t, r.Set(p.Key, p.Value))
 		}
 		a, _ := NewAccount(r)
-		assert.Equal(t, calc.Bytes(169_026_256_896), a.Reserved, policy)
+		assert.Equal(t, units.Bytes(169_026_256_896), a.Reserved, policy)
 	}
 	ignored := Check(ibm(t, "cleanup.policy=compact retention.bytes=50GiB retention.ms=1d storage=2TB"))
 	require.Equal(t, "compact.retention.ms", ignored[1].Rule)
@@ -115,15 +116,15 @@ func TestIBMTopics(t *testing.T) {
 	}
 	a, ok := NewAccount(r)
 	require.True(t, ok)
-	assert.Equal(t, calc.Bytes(6_694_109_184), a.Reserved)
+	assert.Equal(t, units.Bytes(6_694_109_184), a.Reserved)
 	assert.False(t, a.Known)
-	assert.Equal(t, calc.Bytes(7_437_899_094), a.Needed())
+	assert.Equal(t, units.Bytes(7_437_899_094), a.Needed())
 }
 
 func TestIBMAdmission(t *testing.T) {
 	t.Parallel()
 	a := ibmAccount(t, "storage=2TB partitions=30 retention.bytes=50GiB segment.bytes=1GiB")
-	one := calc.Bytes(55_830_380_544)
+	one := units.Bytes(55_830_380_544)
 	assert.Equal(t, 30*one, a.Reserved)
 	assert.Equal(t, "83.7", a.Percent())
 	assert.Equal(t, "83.7", a.PercentOf(a.Topics[0]))
@@ -190,7 +191,7 @@ func TestIBMCreate(t *testing.T) {
 	d := a.Create(more)
 	assert.False(t, d.Allowed)
 	assert.Equal(t, a.Reserved+4*56_342_085_632, d.After)
-	assert.Less(t, d.Over, 200*calc.GiB)
+	assert.Less(t, d.Over, 200*units.GiB)
 	assert.Equal(t, []Fix{set("storage", "4TB"), {Text: "set retention.bytes to 2.38GB", Key: "retention.bytes", Value: "2.38GB", Loses: true}}, d.Fixes)
 	assert.Equal(t, int64(0), d.Fit)
 	// Without the second topic there is room.
@@ -250,7 +251,7 @@ func TestIBMLargest(t *testing.T) {
 		r.Topics = append(r.Topics, topic)
 	}
 	a, _ := NewAccount(r)
-	assert.Equal(t, calc.Bytes(1<<63-1), a.Reserved)
+	assert.Equal(t, units.Bytes(1<<63-1), a.Reserved)
 	all := Check(r)
 	assert.Equal(t, Refused, Decide(all).Effect)
 }
@@ -260,8 +261,8 @@ func TestIBMUse(t *testing.T) {
 	r := ibm(t, "produce=1MiB/s retention.bytes=10GiB retention.ms=-1 segment.bytes=512MiB partitions=4")
 	u, ok := ReservedUse(r)
 	require.True(t, ok)
-	assert.Equal(t, 4*calc.Bytes(11_714_691_072), u.Reserved)
-	assert.Greater(t, u.Simulated, 40*calc.GiB)
+	assert.Equal(t, 4*units.Bytes(11_714_691_072), u.Reserved)
+	assert.Greater(t, u.Simulated, 40*units.GiB)
 	assert.Less(t, u.Simulated, u.Reserved)
 	assert.Contains(t, u.Sentence, "% of the reserved")
 	_, ok = ReservedUse(ibm(t, "retention.bytes=10GiB"))
@@ -330,7 +331,7 @@ func TestEndlessReservation(t *testing.T) {
 func TestAdmissionIsTheChangedInstance(t *testing.T) {
 	t.Parallel()
 	r := ibm(t, "storage=2TB")
-	anew := func(text string) calc.Bytes {
+	anew := func(text string) units.Bytes {
 		t.Helper()
 		topics, problems := ParseTopics(text)
 		require.Empty(t, problems)

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // rejectedByKafka validates a topic as Kafka does, with the service's defaults: its configs, its replication factor, and a
@@ -83,17 +84,17 @@ func (r *Request) fewerPartitions(t *Topic) *Verdict {
 	return v
 }
 
-// validate returns the problems that [calc.ValidateTopic] finds.
+// validate returns the problems that [core.ValidateTopic] finds.
 // Topics with the same settings share one result.
-func (r *Request) validate(t *Topic) []*calc.FieldError {
+func (r *Request) validate(t *Topic) []*units.FieldError {
 	in := r.input(t)
 	key := signature(in)
 	problems, ok := r.cache.problems.Load(key)
 	if !ok {
-		problems = calc.Problems(calc.ValidateTopic(in))
+		problems = core.Problems(core.ValidateTopic(in))
 		r.cache.problems.Store(key, problems)
 	}
-	return problems.([]*calc.FieldError)
+	return problems.([]*units.FieldError)
 }
 
 // withoutTiering proposes to turn tiered storage off, unless the topic already has remote data that this would delete.

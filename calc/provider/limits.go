@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // StorageScope says which storage a customer of a service chooses.
@@ -25,9 +25,9 @@ const (
 // Limits are the constraints of one plan that a sizing calculation must respect. A zero field means no known limit.
 type Limits struct {
 	Scope            StorageScope
-	MinDisk, MaxDisk calc.Bytes
-	DiskStep         calc.Bytes   // a disk is a multiple of this size
-	Sizes            []calc.Bytes // the only sizes on offer, ascending; empty: any size
+	MinDisk, MaxDisk units.Bytes
+	DiskStep         units.Bytes   // a disk is a multiple of this size
+	Sizes            []units.Bytes // the only sizes on offer, ascending; empty: any size
 
 	// Thresholds are the disk usage levels at which the service acts, ascending.
 	Thresholds []Rung
@@ -35,11 +35,11 @@ type Limits struct {
 	UsagePercent int64
 	// Ceiling is the first threshold at which the service blocks writes or deletes unexpired records, if there is one.
 	Ceiling  usage.Ceiling `json:"-"`
-	MinFree  calc.Bytes    // space that must stay free on each disk
-	Overhead calc.Bytes    // space on each disk that the service uses itself
+	MinFree  units.Bytes   // space that must stay free on each disk
+	Overhead units.Bytes   // space on each disk that the service uses itself
 
-	MinRetention, MaxRetention calc.Millis // of retention.ms, for all topics of the request
-	RetentionStep              calc.Millis // retention.ms is a multiple of this time
+	MinRetention, MaxRetention units.Millis // of retention.ms, for all topics of the request
+	RetentionStep              units.Millis // retention.ms is a multiple of this time
 	MaxReplicasPerBroker       int64
 	MaxPartitions              int64 // of all topics
 
@@ -104,15 +104,15 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 	}
 	switch b.Key {
 	case "disk":
-		l.MinDisk, l.MaxDisk = calc.Bytes(least), calc.Bytes(most)
-		l.DiskStep = calc.GiB // only Amazon MSK has this bound, and its disks are sized in GiB
+		l.MinDisk, l.MaxDisk = units.Bytes(least), units.Bytes(most)
+		l.DiskStep = units.GiB // only Amazon MSK has this bound, and its disks are sized in GiB
 	case "disk.vcpu":
 		// Google's minimum is per vCPU of the whole cluster, and a disk belongs to one broker: 100 GiB × 12 vCPUs ÷ 3 brokers = 400 GiB.
 		vcpus, _ := r.option("vcpus")
 		l.Scope = BrokerStorage
-		l.MinDisk = calc.Bytes(intmath.MulDivUp(least, vcpus, r.brokers()))
+		l.MinDisk = units.Bytes(intmath.MulDivUp(least, vcpus, r.brokers()))
 	case "retention.ms":
-		l.MinRetention, l.MaxRetention, l.RetentionStep = calc.Millis(least), calc.Millis(most), calc.Millis(b.Step)
+		l.MinRetention, l.MaxRetention, l.RetentionStep = units.Millis(least), units.Millis(most), units.Millis(b.Step)
 	case "partitions.broker":
 		l.MaxReplicasPerBroker = most
 	}
@@ -122,7 +122,7 @@ func (r *Request) addBound(l *Limits, b *Bound) {
 			continue // these sizes belong to another value of that option
 		}
 		for _, text := range p.Values {
-			if size, err := calc.ParseBytes(text); err == nil {
+			if size, err := units.ParseBytes(text); err == nil {
 				l.Sizes = append(l.Sizes, size)
 			}
 		}
@@ -159,7 +159,7 @@ func (l *Limits) addLadder(ladder *Ladder) {
 }
 
 // Purchasable returns the smallest size on offer that is at least b. It returns false if the service has none.
-func (l Limits) Purchasable(b calc.Bytes) (calc.Bytes, bool) {
+func (l Limits) Purchasable(b units.Bytes) (units.Bytes, bool) {
 	if len(l.Sizes) > 0 {
 		i, _ := slices.BinarySearch(l.Sizes, b)
 		if i == len(l.Sizes) {
@@ -169,7 +169,7 @@ func (l Limits) Purchasable(b calc.Bytes) (calc.Bytes, bool) {
 	}
 	b = max(b, l.MinDisk)
 	if l.DiskStep > 0 {
-		b = calc.Bytes(intmath.Mul(intmath.MulDivUp(int64(b), 1, int64(l.DiskStep)), int64(l.DiskStep)))
+		b = units.Bytes(intmath.Mul(intmath.MulDivUp(int64(b), 1, int64(l.DiskStep)), int64(l.DiskStep)))
 	}
 	if l.MaxDisk > 0 && b > l.MaxDisk {
 		return 0, false

@@ -3,12 +3,12 @@ package provider
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ChartLine is a horizontal line on the chart of one replica: its reservation, or its share of a disk threshold.
 type ChartLine struct {
-	Bytes  calc.Bytes
+	Bytes  units.Bytes
 	Name   string // a word or two
 	Label  string // the service's action, as a clause
 	Effect Effect // 0: the line is for information only
@@ -34,11 +34,11 @@ func ChartLines(r Request) []ChartLine {
 		case rule.Reservation != nil && rule.Reservation.Retention:
 			// Only a reservation of the whole retention size is meant to cover the replica's peak. One for the active segments gets no line.
 			a := r.account(rule)
-			if each := a.Topics[0].Each; each < calc.Bytes(noMost) { // an unlimited reservation has no line
+			if each := a.Topics[0].Each; each < units.Bytes(noMost) { // an unlimited reservation has no line
 				all = append(all, ChartLine{each, "reserved", "storage that the service reserves for this partition", 0, rule.ID}) //text:yes
 			}
 			if a.Known && alone { // Known: the storage size is specified
-				all = append(all, ChartLine{a.Limit / calc.Bytes(t.partitions()), fmt.Sprintf("%d\u00a0%%", rule.Reservation.Percent),
+				all = append(all, ChartLine{a.Limit / units.Bytes(t.partitions()), fmt.Sprintf("%d\u00a0%%", rule.Reservation.Percent),
 					fmt.Sprintf("this partition's share of the %d %% reservation limit", rule.Reservation.Percent), rule.Effect, rule.ID})
 			}
 		case rule.Ladder != nil && alone: // the thresholds of disk usage
@@ -50,8 +50,8 @@ func ChartLines(r Request) []ChartLine {
 			// uses itself (Overhead) is not available to them, and can exceed the threshold of a small disk.
 			replicas := r.onDisk(rule.Ladder, t)
 			for _, g := range r.resolved(rule.Ladder).Rungs {
-				level := max(g.level(calc.Bytes(disk))-r.Limits().Overhead, 0)
-				all = append(all, ChartLine{level / calc.Bytes(replicas), r.where(&g), g.Action, g.Effect, rule.ID})
+				level := max(g.level(units.Bytes(disk))-r.Limits().Overhead, 0)
+				all = append(all, ChartLine{level / units.Bytes(replicas), r.where(&g), g.Action, g.Effect, rule.ID})
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestChartLines(t *testing.T) {
@@ -22,8 +22,8 @@ func TestChartLines(t *testing.T) {
 	require.NoError(t, err)
 	lines := ChartLines(r)
 	require.Len(t, lines, 4)
-	assert.Equal(t, 60*calc.GiB, lines[0].Bytes, "600 GiB over ten replicas")
-	assert.Equal(t, calc.Bytes((1000-5)*calc.GiB/10), lines[3].Bytes)
+	assert.Equal(t, 60*units.GiB, lines[0].Bytes, "600 GiB over ten replicas")
+	assert.Equal(t, units.Bytes((1000-5)*units.GiB/10), lines[3].Bytes)
 	assert.Equal(t, "5 GiB free", lines[3].Name)
 	assert.Equal(t, Blocked, lines[3].Effect)
 
@@ -44,7 +44,7 @@ func TestLinesAgreeWithVerdicts(t *testing.T) {
 				continue // the verdict does not turn here
 			}
 			for _, c := range []struct {
-				peak   calc.Bytes
+				peak   units.Bytes
 				passes bool
 			}{{line.Bytes - 1, true}, {line.Bytes + 1, false}} {
 				r.Topics[0].Traffic = &Traffic{Peak: c.peak}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Markdown returns the manual page that lists all services with their rules and sources.
@@ -148,7 +148,7 @@ func (r *Rule) broken() string {
 }
 
 // list formats pairs as `key=value`, separated by commas.
-func list(pairs []calc.Pair) string {
+func list(pairs []core.Pair) string {
 	var all []string
 	for _, p := range pairs {
 		all = append(all, "`"+p.Key+"="+p.Value+"`")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	recent "github.com/partsize/partsize/calc/internal/base/memo"
 )
 
@@ -14,10 +14,10 @@ import (
 var recentTraffic = recent.New(32<<20, func(key string, tr *Traffic) int { return len(key) + tr.bytes() })
 
 // exactKey identifies an input. Unlike a [signature], it tells a typed default from an assumed one, which the assumptions do too.
-func exactKey(in calc.Input) string { return fmt.Sprintf("%#v", in) }
+func exactKey(in core.Input) string { return fmt.Sprintf("%#v", in) }
 
 // recall returns the simulated traffic of an input, or nil.
-func (c *cache) recall(in calc.Input) *Traffic {
+func (c *cache) recall(in core.Input) *Traffic {
 	tr := recentTraffic.GetIn(&c.pass, exactKey(in), func() (*Traffic, bool) { return nil, false })
 	if tr == nil {
 		return nil
@@ -26,7 +26,7 @@ func (c *cache) recall(in calc.Input) *Traffic {
 }
 
 // remember keeps the traffic of a complete simulation, unless that also depends on the cluster around the topic.
-func (c *cache) remember(in calc.Input, tr *Traffic) {
+func (c *cache) remember(in core.Input, tr *Traffic) {
 	if in.Site == nil {
 		recentTraffic.GetIn(&c.pass, exactKey(in), func() (*Traffic, bool) { return tr.clone(), true })
 	}

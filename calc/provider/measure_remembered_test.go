@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	recent "github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestRememberedTrafficEqualsANewSimulation(t *testing.T) {
@@ -44,7 +44,7 @@ func TestRememberedTrafficEqualsANewSimulation(t *testing.T) {
 	}
 
 	edited, _ := measure(checkEvents, nil)
-	edited[0].Course[0].Bytes, edited[0].Peak = calc.GiB, 1
+	edited[0].Course[0].Bytes, edited[0].Peak = units.GiB, 1
 	again, leftAgain := measure(checkEvents, nil)
 	assert.Equal(t, whole, again)
 	assert.Equal(t, left, leftAgain)

@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/instancetype"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var (
@@ -33,24 +34,24 @@ var amazonMSK = Service{
 	Zoned: true,
 	Plans: []Plan{
 		{ID: "provisioned", Name: "Provisioned", TopicDefaults: []TopicDefault{{Tiered, "segment.bytes", "128MiB"}}},
-		{ID: "serverless", Name: "Serverless", Defaults: []calc.Pair{{Key: "retention.bytes", Value: "250GiB"}}},
+		{ID: "serverless", Name: "Serverless", Defaults: []core.Pair{{Key: "retention.bytes", Value: "250GiB"}}},
 		{ID: "express", Name: "Express"},
 	},
-	Defaults: []calc.Pair{{Key: "replication.factor", Value: "3"}},
+	Defaults: []core.Pair{{Key: "replication.factor", Value: "3"}},
 	Rules: []Rule{
 		{ID: "tiered.retention.ms", Says: "The minimum retention.ms of a tiered topic is 3 days.", Plans: []string{"provisioned"}, When: Tiered, Effect: Refused,
-			Bound: &Bound{Key: "retention.ms", Least: int64(3 * calc.Day), Most: noMost}, Source: mskTiered,
+			Bound: &Bound{Key: "retention.ms", Least: int64(3 * units.Day), Most: noMost}, Source: mskTiered,
 			Pass: "remote.storage.enable=true retention.ms=7d local.retention.ms=12h", Break: "remote.storage.enable=true retention.ms=2d"},
 		{ID: "tiered.segment.bytes", Says: "The minimum segment.bytes of a tiered topic is 48 MiB.", Plans: []string{"provisioned"}, When: Tiered, Effect: Refused,
-			Bound: &Bound{Key: "segment.bytes", Least: int64(48 * calc.MiB), Most: noMost}, Source: mskTiered,
+			Bound: &Bound{Key: "segment.bytes", Least: int64(48 * units.MiB), Most: noMost}, Source: mskTiered,
 			Pass: "remote.storage.enable=true segment.bytes=128MiB", Break: "remote.storage.enable=true segment.bytes=32MiB"},
 		{ID: "tiered.segment.ms", Says: "The minimum segment.ms of a tiered topic is 10 minutes.", Plans: []string{"provisioned"}, When: Tiered, Effect: Refused,
-			Bound: &Bound{Key: "segment.ms", Least: int64(10 * calc.Minute), Most: noMost}, Source: mskTiered,
+			Bound: &Bound{Key: "segment.ms", Least: int64(10 * units.Minute), Most: noMost}, Source: mskTiered,
 			Pass: "remote.storage.enable=true segment.ms=1h", Break: "remote.storage.enable=true segment.ms=5min"},
 		{ID: "tiered.compact", Says: "A compacted topic cannot be tiered.", Plans: []string{"provisioned"}, When: Tiered, Effect: Refused,
 			Bound: &Bound{Key: "cleanup.policy", Least: noLeast, Most: noMost, Without: "compact"}, Source: mskTiered,
 			Pass: "remote.storage.enable=true cleanup.policy=delete", Break: "remote.storage.enable=true cleanup.policy=compact"},
-		{ID: "tiered.small", Says: "Tiered storage is not available on t3.small brokers.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Refused,
+		{ID: "tiered.small", Says: "Tiered storage is not available on t3.small brokers.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "small"}, Effect: Refused,
 			Bound: &Bound{Key: "remote.storage.enable", Least: noLeast, Most: noMost, OneOf: []string{"false"}}, Source: mskTiered,
 			Pass: "broker.size=small partitions=1", Break: "broker.size=small remote.storage.enable=true"},
 		{ID: "tiered.off", Says: "Tiered storage cannot be enabled again, and local.retention.ms keeps deleting records. " +
@@ -67,7 +68,7 @@ var amazonMSK = Service{
 			Fixed: &Fixed{}, Editable: []string{"cleanup.policy", "compression.type", "max.message.bytes", "message.timestamp.difference.max.ms", "message.timestamp.type", "retention.bytes", "retention.ms"}, Source: mskServerless,
 			Pass: "plan=serverless retention.ms=-1 compression.type=zstd", Break: "plan=serverless segment.ms=10min min.insync.replicas=1"},
 		{ID: "serverless.max.message.bytes", Says: "The maximum max.message.bytes is 8 MiB.", Plans: []string{"serverless"}, Effect: Refused,
-			Bound: &Bound{Key: "max.message.bytes", Least: noLeast, Most: int64(8 * calc.MiB)}, Source: mskServerless,
+			Bound: &Bound{Key: "max.message.bytes", Least: noLeast, Most: int64(8 * units.MiB)}, Source: mskServerless,
 			Pass: "plan=serverless max.message.bytes=8MiB", Break: "plan=serverless max.message.bytes=8388609"},
 		{ID: "serverless.cleanup.policy", Says: "cleanup.policy can be set only when the topic is created.", Plans: []string{"serverless"}, Effect: Refused,
 			Fixed: &Fixed{Key: "cleanup.policy"}, Source: mskServerless,
@@ -103,20 +104,20 @@ var amazonMSK = Service{
 			Bound: &Bound{Key: "brokers", Least: noLeast, Most: kraftQuota}, Source: mskQuotas,
 			Pass: "brokers=90 broker.quota=90", Break: "brokers=63"},
 		{ID: "disk", Says: "The disk size must be between 1 GiB and 16 TiB per broker.", Plans: []string{"provisioned"}, Effect: Refused,
-			Bound: &Bound{Key: "disk", Least: int64(calc.GiB), Most: int64(16 * calc.TiB)}, Source: mskStorage,
+			Bound: &Bound{Key: "disk", Least: int64(units.GiB), Most: int64(16 * units.TiB)}, Source: mskStorage,
 			Pass: "disk=1TiB", Break: "disk=20TiB"},
 		{ID: "disk.shrink", Says: "The disk size cannot be reduced. An increase needs up to 24 hours, and the next one is possible after 6 hours.", Plans: []string{"provisioned"}, Effect: Refused,
 			Fixed: &Fixed{Key: "disk", May: OnlyUp}, Source: mskStorage,
 			Pass: "was:disk=1TiB disk=2TiB partitions=1", Break: "was:disk=2TiB disk=1TiB partitions=1"},
 		{ID: "disk.increase", Says: "The smallest increase of a disk is 10 GiB.", Plans: []string{"provisioned"}, Effect: Refused,
-			Fixed: &Fixed{Key: "disk", Sale: &Sale{Least: 10 * calc.GiB}}, Source: mskIncrease,
+			Fixed: &Fixed{Key: "disk", Sale: &Sale{Least: 10 * units.GiB}}, Source: mskIncrease,
 			Pass: "was:disk=1000GiB disk=1010GiB partitions=1", Break: "was:disk=1000GiB disk=1004GiB partitions=1"},
 		{ID: "disk.target", Says: "A disk that you enlarge must have more than 100 GiB afterwards.", Plans: []string{"provisioned"}, Effect: Advised,
-			Fixed: &Fixed{Key: "disk", Sale: &Sale{Smallest: 101 * calc.GiB}}, Source: mskManual, Doubt: "the page states it only for the AWS CLI, and the error of the API asks only for 10 GiB more",
+			Fixed: &Fixed{Key: "disk", Sale: &Sale{Smallest: 101 * units.GiB}}, Source: mskManual, Doubt: "the page states it only for the AWS CLI, and the error of the API asks only for 10 GiB more",
 			Pass: "was:disk=20GiB disk=101GiB partitions=1", Break: "was:disk=20GiB disk=100GiB partitions=1"},
 		{ID: "growth", Says: "Storage autoscaling adds 10 % or 10 GiB, whichever is larger, up to 16 TiB. It pauses for 6 to over 24 hours after each step. Usage is checked every minute. The target must be between 10 and 80 %, and 50 to 60 % is recommended.",
 			Plans: []string{"provisioned"}, Effect: Outgrown,
-			Staircase: &Staircase{Least: 10 * calc.GiB, Percent: 10, CoolDown: 6 * calc.Hour, Look: calc.Minute, From: 10, To: 80, Target: 60, Most: 16 * calc.TiB}, Source: mskExpand,
+			Staircase: &Staircase{Least: 10 * units.GiB, Percent: 10, CoolDown: 6 * units.Hour, Look: units.Minute, From: 10, To: 80, Target: 60, Most: 16 * units.TiB}, Source: mskExpand,
 			Pass: "disk=1000GiB auto.scaling.target=60 produce=256KiB/s partitions=4 retention.ms=30d", Break: "disk=1000GiB auto.scaling.target=60 produce=10MiB/s partitions=4 retention.ms=7d"},
 		{ID: "disk.use", Says: "AWS recommends alerts at 60 % and 80 % disk usage, and an alarm on KafkaDataLogsDiskUsed at 85 %.", Plans: []string{"provisioned"},
 			Ladder: &Ladder{Whose: "broker", Rungs: []Rung{
@@ -125,32 +126,32 @@ var amazonMSK = Service{
 				{Percent: 85, Effect: Advised, Action: "AWS recommends an alarm on KafkaDataLogsDiskUsed"},
 			}}, Source: mskStorage,
 			Pass: "disk=1TiB retention.bytes=100GiB partitions=3", Break: "disk=1TiB retention.bytes=300GiB partitions=9"},
-		{ID: "partitions.small", Says: "The recommended maximum is 300 replicas per t3.small broker.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Advised,
+		{ID: "partitions.small", Says: "The recommended maximum is 300 replicas per t3.small broker.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "small"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.broker", Least: noLeast, Most: 300}, Source: mskPractices,
 			Pass: "broker.size=small partitions=300", Break: "broker.size=small replication.factor=3 partitions=301"},
-		{ID: "partitions.large", Says: "The recommended maximum is 1,000 replicas per large or xlarge broker (m5 and m7g).", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Advised,
+		{ID: "partitions.large", Says: "The recommended maximum is 1,000 replicas per large or xlarge broker (m5 and m7g).", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "large"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.broker", Least: noLeast, Most: 1000}, Source: mskPractices,
 			Pass: "broker.size=large partitions=1000", Break: "broker.size=large replication.factor=3 partitions=1001"},
-		{ID: "partitions.2xlarge", Says: "The recommended maximum is 2,000 replicas per 2xlarge broker.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Advised,
+		{ID: "partitions.2xlarge", Says: "The recommended maximum is 2,000 replicas per 2xlarge broker.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.broker", Least: noLeast, Most: 2000}, Source: mskPractices,
 			Pass: "broker.size=2xlarge partitions=2000", Break: "broker.size=2xlarge replication.factor=3 partitions=2001"},
-		{ID: "partitions.4xlarge", Says: "The recommended maximum is 4,000 replicas per broker of size 4xlarge or larger.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Advised,
+		{ID: "partitions.4xlarge", Says: "The recommended maximum is 4,000 replicas per broker of size 4xlarge or larger.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.broker", Least: noLeast, Most: 4000}, Source: mskPractices,
 			Pass: "broker.size=4xlarge partitions=4000", Break: "broker.size=4xlarge replication.factor=3 partitions=4001"},
-		{ID: "writes.small", Says: "A t3.small broker sustains at most 21.75 MB/s of writes to its volume.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "small"}, Effect: Slowed,
+		{ID: "writes.small", Says: "A t3.small broker sustains at most 21.75 MB/s of writes to its volume.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "small"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: 21_750_000}, Source: ec2Types,
 			Pass: "broker.size=small retention.ms=1h horizon=2h produce=21MB/s", Break: "broker.size=small retention.ms=1h horizon=2h produce=22MB/s"},
-		{ID: "writes.large", Says: "An m7g.xlarge broker sustains at most 156.25 MiB/s of writes to its volume, an m5.xlarge 144 MiB/s, an m5.large 81 MiB/s, and an m7g.large 78.75 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 4)}, Source: mskScript,
+		{ID: "writes.large", Says: "An m7g.xlarge broker sustains at most 156.25 MiB/s of writes to its volume, an m5.xlarge 144 MiB/s, an m5.large 81 MiB/s, and an m7g.large 78.75 MiB/s.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "large"}, Effect: Slowed,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * units.MiB / 4)}, Source: mskScript,
 			Pass: "broker.size=large retention.ms=1h horizon=2h produce=156MiB/s", Break: "broker.size=large retention.ms=1h horizon=2h produce=157MiB/s"},
-		{ID: "writes.2xlarge", Says: "The volume of an m7g.2xlarge broker writes at most 312.5 MiB/s, and that of an m5.2xlarge 250 MiB/s.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Slowed,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * calc.MiB / 2)}, Source: mskVolume,
+		{ID: "writes.2xlarge", Says: "The volume of an m7g.2xlarge broker writes at most 312.5 MiB/s, and that of an m5.2xlarge 250 MiB/s.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "2xlarge"}, Effect: Slowed,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(625 * units.MiB / 2)}, Source: mskVolume,
 			Pass: "broker.size=2xlarge retention.ms=1h horizon=2h produce=312MiB/s", Break: "broker.size=2xlarge retention.ms=1h horizon=2h produce=313MiB/s"},
-		{ID: "writes.4xlarge", Says: "The volume of the largest brokers writes at most 1,000 MiB/s: 593 MiB/s on m5.4xlarge, 625 MiB/s on m7g.4xlarge, and 850 MiB/s on m5.8xlarge.", Plans: []string{"provisioned"}, If: calc.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Slowed,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(1000 * calc.MiB)}, Source: mskVolume,
+		{ID: "writes.4xlarge", Says: "The volume of the largest brokers writes at most 1,000 MiB/s: 593 MiB/s on m5.4xlarge, 625 MiB/s on m7g.4xlarge, and 850 MiB/s on m5.8xlarge.", Plans: []string{"provisioned"}, If: core.Pair{Key: "broker.size", Value: "4xlarge"}, Effect: Slowed,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(1000 * units.MiB)}, Source: mskVolume,
 			Pass: "broker.size=4xlarge retention.ms=1h horizon=2h produce=999MiB/s", Break: "broker.size=4xlarge retention.ms=1h horizon=2h produce=1001MiB/s"},
 		{ID: "writes.provisioned", Says: "More than 250 MiB/s per broker needs provisioned storage throughput: up to 312.5 MiB/s on m7g.2xlarge, 593 MiB/s on m5.4xlarge, 625 MiB/s on m7g.4xlarge, and more on larger brokers.", Plans: []string{"provisioned"}, Effect: Noted,
-			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * calc.MiB)}, Source: mskVolume,
+			Bound: &Bound{Key: "traffic.broker", Least: noLeast, Most: int64(250 * units.MiB)}, Source: mskVolume,
 			Pass: "broker.size=4xlarge retention.ms=1h horizon=2h produce=249MiB/s", Break: "broker.size=4xlarge retention.ms=1h horizon=2h produce=251MiB/s"},
 	},
 }
@@ -164,7 +165,7 @@ const (
 // defaultBrokerQuota returns the quota of a KRaft cluster, or that of ZooKeeper for versions before 3.7, which have no KRaft on MSK.
 func (r *Request) defaultBrokerQuota() string {
 	if len(r.Topics) > 0 {
-		if version, err := calc.ParseVersion(r.Topics[0].Config.Get("kafka.version")); err == nil && version < calc.V3_7 {
+		if version, err := units.ParseVersion(r.Topics[0].Config.Get("kafka.version")); err == nil && version < units.V3_7 {
 			return strconv.Itoa(zooKeeperQuota)
 		}
 	}
@@ -217,10 +218,10 @@ func (r *Request) brokerWrites(rule *Rule) *Verdict {
 		return nil
 	}
 	if rule.Effect == Noted {
-		return stating(fmt.Sprintf("The busiest broker writes %s, and more than %s needs provisioned storage throughput.", calc.ByteRate(writes), calc.ByteRate(limit)),
+		return stating(fmt.Sprintf("The busiest broker writes %s, and more than %s needs provisioned storage throughput.", units.ByteRate(writes), units.ByteRate(limit)),
 			"Its maximum depends on the instance type.")
 	}
-	v := stating(fmt.Sprintf("The busiest broker must write %s, and its volume allows %s with broker.size=%s.", calc.ByteRate(writes), calc.ByteRate(limit), size))
-	v.Fixes = append(r.suggestFixes(nil, rule, calc.KindRate, limit), largerChoices(rule)...)
+	v := stating(fmt.Sprintf("The busiest broker must write %s, and its volume allows %s with broker.size=%s.", units.ByteRate(writes), units.ByteRate(limit), size))
+	v.Fixes = append(r.suggestFixes(nil, rule, core.KindRate, limit), largerChoices(rule)...)
 	return v
 }

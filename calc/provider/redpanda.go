@@ -3,7 +3,8 @@ package provider
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var (
@@ -16,26 +17,26 @@ var (
 var redpanda = Service{
 	ID:            "redpanda",
 	Name:          "Redpanda",
-	Defaults:      []calc.Pair{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
+	Defaults:      []core.Pair{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
 	TopicDefaults: []TopicDefault{{Tiered, "local.retention.ms", "1d"}, {Compacting, "segment.bytes", "256MiB"}},
-	Aliases: []calc.Pair{
+	Aliases: []core.Pair{
 		{Key: "redpanda.remote.write", Value: "remote.storage.enable"},
 		{Key: "retention.local.target.ms", Value: "local.retention.ms"}, {Key: "retention.local.target.bytes", Value: "local.retention.bytes"},
 	},
 	LocalTarget: true,
 	Rules: []Rule{
 		{ID: "segment.bytes", Says: "The minimum segment.bytes is 1 MiB. A smaller value is raised to the minimum.", Effect: Changed,
-			Bound: &Bound{Key: "segment.bytes", Least: int64(calc.MiB), Most: noMost}, Source: redpandaProps,
+			Bound: &Bound{Key: "segment.bytes", Least: int64(units.MiB), Most: noMost}, Source: redpandaProps,
 			Pass: "segment.bytes=1MiB", Break: "kafka.version=3.9 segment.bytes=100KiB"},
 		{ID: "segment.ms", Says: "segment.ms is limited to between 10 minutes and one year.", Effect: Changed,
-			Bound: &Bound{Key: "segment.ms", Least: int64(10 * calc.Minute), Most: int64(365 * calc.Day)}, Source: redpandaProps,
+			Bound: &Bound{Key: "segment.ms", Least: int64(10 * units.Minute), Most: int64(365 * units.Day)}, Source: redpandaProps,
 			Pass: "segment.ms=14d", Break: "segment.ms=1min"},
 		{ID: "disk.use", Says: "Redpanda reserves 25 % of the disk, and logs may use 80 % of the rest (60 % of the disk). Above that, it trims tiered topics down to the active segment. It moves partitions at 80 % and alerts at 95 %. With less than 5 GiB free, all brokers reject writes.",
 			Ladder: &Ladder{Whose: "broker", Rungs: []Rung{
 				{Percent: 60, Effect: Noted, Trims: true, Action: "Redpanda trims the local data of tiered topics, down to the active segment", Beat: "Usage is checked every 30 s"},
 				{Percent: 80, Effect: Advised, Action: "the balancer moves partitions to other brokers"},
 				{Percent: 95, Effect: Advised, Action: "Redpanda alerts that the disk is nearly full"},
-				{Free: 5 * calc.GiB, Effect: Blocked, Action: "all brokers reject writes"},
+				{Free: 5 * units.GiB, Effect: Blocked, Action: "all brokers reject writes"},
 			}}, Source: redpandaProps,
 			Pass: "disk=1000GiB retention.bytes=100GiB partitions=3 replication.factor=3", Break: "disk=1000GiB retention.bytes=100GiB partitions=10 replication.factor=3"},
 		{ID: "tiered.local", Says: "Local retention is only a target. With retention_local_strict=false (the default), Redpanda keeps more local data while the disk has room. It uploads the active segment every hour.", When: Tiered, Effect: Noted,
@@ -66,13 +67,13 @@ func (t *Topic) setRedpanda(key, value string) (handled bool, err error) {
 			t.storageMode = true
 			return true, t.Config.Set("remote.storage.enable", "false")
 		}
-		return true, &calc.FieldError{Key: key, Value: value, Problem: "is not a storage mode", Hint: "use tiered, cloud, local or unset"}
+		return true, &units.FieldError{Key: key, Value: value, Problem: "is not a storage mode", Hint: "use tiered, cloud, local or unset"}
 	}
 	return false, nil
 }
 
 // applyLocalTarget turns the settings of a tiered topic into the closest that Kafka accepts. See [Service.LocalTarget].
-func (r *Request) applyLocalTarget(t *Topic, in *calc.Input) {
+func (r *Request) applyLocalTarget(t *Topic, in *core.Input) {
 	for _, key := range [...]string{"retention.ms", "retention.bytes"} {
 		total, _ := r.number(t, key)
 		if local, _ := r.number(t, "local."+key); more(local, total) {

@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // each returns the reservation for one partition of a topic, by the formula of [Reservation].
 // A service leaves the parts that it does not count at zero. On IBM Event Streams, retention.bytes=1GiB with 512 MiB segments and 10 MiB
 // indexes reserves 1024 + 512 + 2 × 10 × 3 = 1596 MiB.
-func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
+func (v *Reservation) each(r *Request, t *Topic) units.Bytes {
 	if v.flat(r, t) {
 		return v.OnlyKeys // with cleanup.policy=compact alone, IBM reserves a fixed size
 	}
@@ -25,7 +25,7 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	if v.Retention { // the service reserves the whole retention size in advance
 		retention, _ = r.number(t, "retention.bytes")
 		if retention < 0 {
-			return calc.Bytes(noMost) // retention.bytes=-1 reserves without limit
+			return units.Bytes(noMost) // retention.bytes=-1 reserves without limit
 		}
 		sum = intmath.Add(sum, retention)
 	}
@@ -37,7 +37,7 @@ func (v *Reservation) each(r *Request, t *Topic) calc.Bytes {
 	if v.Copies { // every replica counts; IBM's storage size excludes replicas
 		sum = intmath.Mul(sum, r.replicas(t))
 	}
-	return calc.Bytes(sum)
+	return units.Bytes(sum)
 }
 
 // largestStage returns the topic in the one of its [Request.stages] that reserves the most.
@@ -46,8 +46,8 @@ func (v *Reservation) largestStage(r *Request, t *Topic) *Topic {
 }
 
 // limit returns how much of a storage size may be reserved: a percentage of what the service does not use itself (Less).
-func (v *Reservation) limit(storage calc.Bytes) calc.Bytes {
-	return calc.Bytes(intmath.MulDiv(int64(max(storage-v.Less, 0)), v.Percent, 100))
+func (v *Reservation) limit(storage units.Bytes) units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(max(storage-v.Less, 0)), v.Percent, 100))
 }
 
 // reserve checks whether the topics' reservation fits the storage. It returns nil if it does.
@@ -128,7 +128,7 @@ func (r *Request) beyondStorage() *Verdict {
 		if peak > measured && a.Topics[i].Flat && r.lacksKeys(t) {
 			keyless, peak = t, 0 // that peak assumes unique keys
 			if t.unbounded() {   // with those, the topic grows beyond the simulated time
-				most = int64(afterLongestFill(calc.Bytes(most), t.wholeTopic(t.Traffic.Mean)))
+				most = int64(afterLongestFill(units.Bytes(most), t.wholeTopic(t.Traffic.Mean)))
 			}
 		}
 		possible = intmath.Add(possible, most)
@@ -141,7 +141,7 @@ func (r *Request) beyondStorage() *Verdict {
 		return r.askForKeys(keyless, true)
 	}
 	const cause = "A compacted topic can store more than the service reserves for it."
-	a.Reserved = calc.Bytes(certain) // the size to buy must hold the data, with the same headroom
+	a.Reserved = units.Bytes(certain) // the size to buy must hold the data, with the same headroom
 	if certain <= int64(a.Storage) {
 		v := stating(fmt.Sprintf("The topics store %s of %s (%s %%), which is more than they may reserve.",
 			r.size(a.Reserved), r.size(a.Storage), percent(certain, int64(a.Storage))), cause)

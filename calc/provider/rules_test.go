@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Every rule has exactly one shape, a source with a date, and a request that keeps it and one that breaks it.
@@ -117,13 +117,13 @@ func TestKeysExist(t *testing.T) {
 			}
 			_, option := OptionOf(key)
 			_, fact := factOf(key)
-			_, _, setting := calc.SettingOf(key)
+			_, _, setting := core.SettingOf(key)
 			assert.True(t, option || fact || setting, "%s/%s: %s", s.ID, s.Rules[i].ID, key)
 		}
 		for _, a := range s.Aliases {
-			_, _, known := calc.SettingOf(a.Key)
+			_, _, known := core.SettingOf(a.Key)
 			assert.False(t, known, "%s is Kafka's own name", a.Key)
-			_, _, known = calc.SettingOf(a.Value)
+			_, _, known = core.SettingOf(a.Value)
 			assert.True(t, known, a.Value)
 		}
 		for _, d := range s.Defaults {

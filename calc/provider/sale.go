@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Sale lists the values to which an order can change a size or a count. Fixes are rounded by [Sale.Next], and a typed change must need no
 // rounding. Today's value is always valid, because autoscaling or an older price list may have set it. The zero Sale has all values.
 type Sale struct {
-	Least     calc.Bytes // the smallest increase
-	Smallest  calc.Bytes // the smallest size after an increase
-	Step      calc.Bytes // a size is a multiple of it
-	FromToday bool       // the steps start at today's size
-	Counts    []int      // ascending; any count above the last is on sale too
-	Times     int64      // a size above this multiple of today's belongs to another plan
+	Least     units.Bytes // the smallest increase
+	Smallest  units.Bytes // the smallest size after an increase
+	Step      units.Bytes // a size is a multiple of it
+	FromToday bool        // the steps start at today's size
+	Counts    []int       // ascending; any count above the last is on sale too
+	Times     int64       // a size above this multiple of today's belongs to another plan
 }
 
 // and returns the values that both sales have. Each field must be set in only one of them.
@@ -52,11 +52,11 @@ func (s Sale) Next(today, wanted int64) int64 {
 }
 
 // Text is [Sale.Next] for a size, as the value of an option. Without steps, the size is rounded up to a few digits.
-func (s Sale) Text(today, wanted int64, units format.Units) string {
+func (s Sale) Text(today, wanted int64, sizeUnits format.Units) string {
 	if !s.hasSteps(today) {
-		return units.SettingUp(calc.Bytes(wanted))
+		return sizeUnits.SettingUp(units.Bytes(wanted))
 	}
-	return SizeText(calc.Bytes(s.Next(today, wanted)))
+	return SizeText(units.Bytes(s.Next(today, wanted)))
 }
 
 // NeedsOtherPlan reports whether a size is more than today's plan can have.
@@ -67,8 +67,8 @@ func (s Sale) NeedsOtherPlan(today, wanted int64) bool {
 func (s Sale) hasSteps(today int64) bool { return s.Step > 0 && (today > 0 || !s.FromToday) }
 
 // inUnitOf returns a number of gigabytes in the unit of a typed size, because consoles show GiB as GB.
-func inUnitOf(typed int64, size calc.Bytes) int64 {
-	const gib = int64(calc.GiB)
+func inUnitOf(typed int64, size units.Bytes) int64 {
+	const gib = int64(units.GiB)
 	switch n := int64(size); {
 	case n%gib == 0 && typed%gib != 0 && typed%gigabyte == 0:
 		return n / gib * gigabyte
@@ -85,7 +85,7 @@ func (r *Request) ordered(key string) amount {
 	}
 	a := r.amountOf(&Topic{}, "disk")
 	a.n = intmath.Mul(a.n, r.disks())
-	a.text = SizeText(calc.Bytes(a.n))
+	a.text = SizeText(units.Bytes(a.n))
 	return a
 }
 
@@ -115,8 +115,8 @@ func (r *Request) sold(rule *Rule) *Verdict {
 	}
 	fix := set(key, show(now.kind, all.Next(was.n, now.n)))
 	if r.sumsDisks(key) {
-		fix = set("disk", ShareOfStorage(calc.Bytes(next), r.disks(), r.units()))
-		if share, _ := calc.ParseBytes(fix.Value); intmath.Mul(int64(share), r.disks()) <= now.n { // a share is rounded down
+		fix = set("disk", ShareOfStorage(units.Bytes(next), r.disks(), r.units()))
+		if share, _ := units.ParseBytes(fix.Value); intmath.Mul(int64(share), r.disks()) <= now.n { // a share is rounded down
 			return nil
 		}
 		v.Effect = Advised // the total is only derived

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Service is a managed Kafka service or a Kafka-compatible product, with its rules.
@@ -14,8 +15,8 @@ type Service struct {
 	ID       string
 	Name     string
 	Plans    []Plan      // empty if the service has a single plan
-	Defaults []calc.Pair // topic defaults that differ from Kafka's
-	Aliases  []calc.Pair // names that the service uses for Kafka's keys: name, key
+	Defaults []core.Pair // topic defaults that differ from Kafka's
+	Aliases  []core.Pair // names that the service uses for Kafka's keys: name, key
 	Rules    []Rule
 	// TopicDefaults apply to some topics only, and override Defaults.
 	TopicDefaults []TopicDefault
@@ -35,8 +36,8 @@ type Service struct {
 // Plan is a pricing plan or tier of a service.
 type Plan struct {
 	ID, Name string
-	Options  []calc.Pair // default instance options
-	Defaults []calc.Pair // these override [Service.Defaults]
+	Options  []core.Pair // default instance options
+	Defaults []core.Pair // these override [Service.Defaults]
 	// TopicDefaults apply to some topics only, and override Defaults.
 	TopicDefaults []TopicDefault
 	// Upgrades are the IDs of larger plans that a fix may propose, smallest first.
@@ -61,13 +62,13 @@ var services = []*Service{
 var apacheKafka = Service{ID: "apache-kafka", Name: "Self-managed Apache Kafka", Fills: true}
 
 // ServiceOf finds a service by its ID, or by the first words of its ID or name if no other service starts with them. It ignores case.
-// The error is a [*calc.FieldError] that suggests the closest ID.
+// The error is a [*units.FieldError] that suggests the closest ID.
 func ServiceOf(id string) (*Service, error) {
 	low := asID(id)
 	if s := serviceNamed(low); s != nil {
 		return s, nil
 	}
-	e := &calc.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
+	e := &units.FieldError{Key: "service", Value: id, Problem: "unknown service", Hint: "the services are " + ids()}
 	if s, plan := serviceWithPlan(low); s != nil { // Nearest stays empty, because the ID alone would select another plan
 		e.Hint = fmt.Sprintf("did you mean --service %s plan=%s?", s.ID, plan)
 	} else if near := closest(low, allNames()); near != "" {
@@ -166,7 +167,7 @@ func (s *Service) plan(id string) (*Plan, error) {
 		if id == "" {
 			return &Plan{}, nil
 		}
-		return &Plan{}, &calc.FieldError{Key: "plan", Value: id, Problem: s.Name + " has no plans", Hint: "remove this option"}
+		return &Plan{}, &units.FieldError{Key: "plan", Value: id, Problem: s.Name + " has no plans", Hint: "remove this option"}
 	}
 	var all []string
 	for i := range s.Plans {
@@ -175,7 +176,7 @@ func (s *Service) plan(id string) (*Plan, error) {
 		}
 		all = append(all, s.Plans[i].ID)
 	}
-	e := &calc.FieldError{Key: "plan", Value: id, Problem: "is not a plan of " + s.Name, Hint: "the plans are " + strings.Join(all, ", ")}
+	e := &units.FieldError{Key: "plan", Value: id, Problem: "is not a plan of " + s.Name, Hint: "the plans are " + strings.Join(all, ", ")}
 	e.Nearest = closest(strings.ToLower(id), slices.Values(all))
 	return &s.Plans[0], e
 }

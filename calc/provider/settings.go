@@ -6,8 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // replicas returns the topic's replication factor.
@@ -32,9 +33,9 @@ func (r *Request) setting(t *Topic, key string) (text string, given bool) {
 		volume, ok := r.option("daily.volume")
 		keep, also := r.option("keep")
 		if ok && also && key == "retention.ms" {
-			return calc.Millis(keep).Text(), true
+			return units.Millis(keep).Text(), true
 		} else if ok && also {
-			return RetentionBytes(calc.Bytes(volume), calc.Millis(keep), t.partitions()).Text(), true
+			return RetentionBytes(units.Bytes(volume), units.Millis(keep), t.partitions()).Text(), true
 		}
 	}
 	// The two counts are fields of the topic, where 0 means not specified.
@@ -52,14 +53,14 @@ func (r *Request) setting(t *Topic, key string) (text string, given bool) {
 
 // ByBroker reports whether in specifies a broker setting that the topic setting key inherits from. Such a setting
 // overrides the service's default.
-func ByBroker(in *calc.Input, key string) bool {
-	row, synonym, ok := calc.SettingOf(key)
+func ByBroker(in *core.Input, key string) bool {
+	row, synonym, ok := core.SettingOf(key)
 	// synonym is set if key is itself a broker's name for a setting, such as log.retention.hours.
-	return ok && synonym == nil && slices.ContainsFunc(row.Inherits, func(syn calc.Synonym) bool { _, given := in.Given(syn.Key); return given })
+	return ok && synonym == nil && slices.ContainsFunc(row.Inherits, func(syn core.Synonym) bool { _, given := in.Given(syn.Key); return given })
 }
 
 // Defaults returns the topic defaults that differ from Kafka's: the plan's, followed by the service's.
-func (r *Request) Defaults() []calc.Pair {
+func (r *Request) Defaults() []core.Pair {
 	if p := r.Plan(); len(p.Defaults) > 0 {
 		return append(slices.Clone(p.Defaults), r.service().Defaults...)
 	}
@@ -92,7 +93,7 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 			}
 		}
 	}
-	for _, list := range [...][]calc.Pair{plan.Defaults, s.Defaults} {
+	for _, list := range [...][]core.Pair{plan.Defaults, s.Defaults} {
 		for _, d := range list {
 			if d.Key != key {
 				continue
@@ -121,10 +122,10 @@ func (r *Request) limitReplicas(usual string) string {
 }
 
 // Input returns the settings of the topic with the given index, completed with the service's defaults.
-func (r *Request) Input(topic int) calc.Input { return r.input(&r.Topics[topic]) }
+func (r *Request) Input(topic int) core.Input { return r.input(&r.Topics[topic]) }
 
 // input returns a topic's settings as the service applies them, for validation and simulation by Kafka's rules.
-func (r *Request) input(t *Topic) calc.Input {
+func (r *Request) input(t *Topic) core.Input {
 	in := t.Config
 	// The service's defaults fill in what is not set. The lists only supply the keys. defaultFor selects the value, and has none if the
 	// default is for another kind of topic.
@@ -169,7 +170,7 @@ func (r *Request) input(t *Topic) calc.Input {
 }
 
 // applyBounds adapts an input where a service's bounds differ from Kafka's.
-func (r *Request) applyBounds(t *Topic, in *calc.Input) {
+func (r *Request) applyBounds(t *Topic, in *core.Input) {
 	for i := range r.service().Rules {
 		rule := &r.service().Rules[i]
 		b := rule.Bound
@@ -180,7 +181,7 @@ func (r *Request) applyBounds(t *Topic, in *calc.Input) {
 			continue // other bounds only give a verdict, and do not change what the log does
 		}
 		n, ok := r.number(t, b.Key)
-		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(calc.MiB) // a bound without a minimum has a negative Least
+		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(units.MiB) // a bound without a minimum has a negative Least
 		switch {
 		case !ok:
 		case rule.Effect == Changed && (n < b.Least || n > b.Most):
@@ -228,7 +229,7 @@ func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
 	if r.looked%looksBetween == 0 {
 		r.ended = !r.goOn() || r.ended // all long loops pass through here
 	}
-	row, _, known := calc.SettingOf(key)
+	row, _, known := core.SettingOf(key)
 	if !known {
 		return 0, false
 	}
@@ -250,7 +251,7 @@ func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
 }
 
 // parseSetting reads a setting's value as a number, without checking its bounds. A flag is 1 or 0.
-func parseSetting(row *calc.Setting, text string) (int64, error) {
+func parseSetting(row *core.Setting, text string) (int64, error) {
 	trimmed := strings.ToLower(strings.TrimSpace(text))
 	for _, w := range row.Names { // such as "unlimited"
 		if trimmed == w.Word {
@@ -264,11 +265,11 @@ func parseSetting(row *calc.Setting, text string) (int64, error) {
 		}
 	}
 	switch row.Kind {
-	case calc.KindSize, calc.KindLength:
-		return number(calc.ParseBytes(text))
-	case calc.KindDuration, calc.KindShift:
-		return number(calc.ParseMillis(text))
-	case calc.KindFlag:
+	case core.KindSize, core.KindLength:
+		return number(units.ParseBytes(text))
+	case core.KindDuration, core.KindShift:
+		return number(units.ParseMillis(text))
+	case core.KindFlag:
 		switch trimmed {
 		case "true":
 			return 1, nil

@@ -3,7 +3,8 @@ package provider
 import (
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // stages returns a topic as it starts, and as it is after each of its steps that changes the configuration. The service's limits apply
@@ -13,13 +14,13 @@ func (r *Request) stages(t *Topic) []*Topic {
 	if !t.Config.IsSet("steps") {
 		return all
 	}
-	s, err := calc.NewScenario(r.input(t))
+	s, err := core.NewScenario(r.input(t))
 	if err != nil {
 		return all // the simulation or Kafka's validation reports it
 	}
 	first := logLimits(s.Log())
 	for _, step := range s.Steps() {
-		change, ok := step.Do.(calc.Configure)
+		change, ok := step.Do.(sim.Configure)
 		if !ok {
 			continue
 		}
@@ -36,7 +37,7 @@ func (r *Request) stages(t *Topic) []*Topic {
 }
 
 // logLimits returns the settings that bound the size of a log.
-func logLimits(log calc.LogConfig) map[string]int64 {
+func logLimits(log sim.LogConfig) map[string]int64 {
 	return map[string]int64{
 		"retention.ms": int64(log.RetentionMs), "retention.bytes": int64(log.RetentionBytes),
 		"local.retention.ms": int64(log.LocalRetentionMs), "local.retention.bytes": int64(log.LocalRetentionBytes),

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Row is the result for one plan of one service.
@@ -15,7 +16,7 @@ type Row struct {
 	Plan    string // the plan's name; "" if the service has a single plan
 	Verdict Verdict
 	Others  int // number of further findings
-	Assumed []calc.Assumption
+	Assumed []core.Assumption
 }
 
 // Table checks a request against every plan of every service, each with its own defaults. A row has the verdict that
@@ -100,7 +101,7 @@ func (r *Request) movedTo(s *Service, plan string) Request {
 	if disk, known := r.option("disk"); !s.Fills && r.volumes(nil) > 1 {
 		_ = moved.Set("volumes", "1")
 		if known {
-			_ = moved.Set("disk", calc.Bytes(min(intmath.Mul(disk, r.volumes(nil)), maxDisk)).Text())
+			_ = moved.Set("disk", units.Bytes(min(intmath.Mul(disk, r.volumes(nil)), maxDisk)).Text())
 		}
 	}
 	if b := r.Before; b != nil { // the state before a change needs the new service's defaults too

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // tier returns a service's note on a tiered topic, or nil if the rule's condition does not hold.
@@ -24,12 +24,12 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 	switch rule.Tier.If {
 	case IfSlow: // the active segment is not uploaded, so it outlasts a shorter local retention
 		closes, ok := r.closes(t)
-		if !ok || local < 0 || closes <= calc.Millis(local) {
+		if !ok || local < 0 || closes <= units.Millis(local) {
 			return nil // the throughput is unknown, local retention is unlimited, or segments roll in time
 		}
 		says.explain(fmt.Sprintf("At this throughput a segment rolls after %s, so data stays on the disk longer than local.retention.ms=%s.",
-			closes, calc.Millis(local).Text()))
-		says.Fixes = []Fix{set("segment.ms", calc.Millis(local).Text())}
+			closes, units.Millis(local).Text()))
+		says.Fixes = []Fix{set("segment.ms", units.Millis(local).Text())}
 	case IfLocalWhole: // without a lower local limit, all data is stored twice
 		whole, _ := r.number(t, "retention.ms")
 		wholeBytes, _ := r.number(t, "retention.bytes")
@@ -88,11 +88,11 @@ func more(a, b int64) bool {
 }
 
 // closes returns the time after which a segment rolls, by size or by segment.ms.
-func (r *Request) closes(t *Topic) (calc.Millis, bool) {
+func (r *Request) closes(t *Topic) (units.Millis, bool) {
 	if t.Traffic == nil || t.Traffic.Mean <= 0 {
 		return 0, false
 	}
 	segment, _ := r.number(t, "segment.bytes")
 	ms, _ := r.number(t, "segment.ms")
-	return min(calc.Millis(intmath.MulDivUp(segment, 1000, int64(t.Traffic.Mean))), calc.Millis(ms)), true
+	return min(units.Millis(intmath.MulDivUp(segment, 1000, int64(t.Traffic.Mean))), units.Millis(ms)), true
 }

@@ -6,17 +6,18 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // tieredPeaks returns the most that one partition has on a disk and in remote storage.
-func tieredPeaks(t *testing.T, s *Service, text string) (local, remote calc.Bytes) {
+func tieredPeaks(t *testing.T, s *Service, text string) (local, remote units.Bytes) {
 	t.Helper()
 	r, err := Parse(s, "remote.storage.enable=true "+text)
 	require.NoError(t, err)
-	scenario, err := calc.NewScenario(r.Input(0))
+	scenario, err := core.NewScenario(r.Input(0))
 	require.NoError(t, err)
-	a := calc.Run(scenario)
+	a := core.Run(scenario)
 	return a.Timeline.Peak().Log.Bytes, a.Timeline.Peak().Remote.Bytes
 }
 
@@ -24,8 +25,8 @@ func tieredPeaks(t *testing.T, s *Service, text string) (local, remote calc.Byte
 func TestMSKTiered(t *testing.T) {
 	t.Parallel()
 	local, remote := tieredPeaks(t, &amazonMSK, "retention.ms=7d local.retention.ms=12h segment.bytes=1GiB produce=1MB/s horizon=9d")
-	assert.GreaterOrEqual(t, local, calc.Bytes(43_200_000_000))
-	assert.LessOrEqual(t, local, 43_200_000_000+2*calc.GiB)
+	assert.GreaterOrEqual(t, local, units.Bytes(43_200_000_000))
+	assert.LessOrEqual(t, local, 43_200_000_000+2*units.GiB)
 	assert.InEpsilon(t, 604_800_000_000, int64(remote), 0.005)
 
 	// With little traffic, a segment rolls only after 7 days, and is local until then.

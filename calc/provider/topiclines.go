@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // mostLineProblems limits the reported problems. The last one states how many were omitted.
@@ -16,14 +17,14 @@ const mostLineProblems = 8
 //
 // Empty lines and lines that start with # are skipped. Each problem has its line number, and parsing continues after
 // it. A repeated topic counts once.
-func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
+func ParseTopics(text string) (topics []Topic, problems []*units.FieldError) {
 	more := 0 // problems beyond mostLineProblems
 	complain := func(line int, value, problem, hint, nearest string) {
 		if len(problems) == mostLineProblems {
 			more++
 			return
 		}
-		problems = append(problems, &calc.FieldError{Key: "topics", Value: value, Problem: InLine(line) + problem, Hint: hint, Nearest: nearest})
+		problems = append(problems, &units.FieldError{Key: "topics", Value: value, Problem: InLine(line) + problem, Hint: hint, Nearest: nearest})
 	}
 	names := map[string]bool{}
 	number := 0
@@ -53,7 +54,7 @@ func ParseTopics(text string) (topics []Topic, problems []*calc.FieldError) {
 			}
 			if err := t.Set(key, value); err != nil {
 				// The topic is kept despite an invalid setting.
-				p := calc.Problems(err)[0]
+				p := core.Problems(err)[0]
 				complain(number, word, p.Problem, p.Hint, p.Nearest)
 			}
 		}

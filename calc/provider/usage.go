@@ -4,25 +4,25 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // DiskUsage is the peak usage of the fullest broker's disk, or of the instance's disk.
 type DiskUsage struct {
 	Scope     StorageScope // [BrokerStorage] or [InstanceStorage]
-	Used      calc.Bytes
-	Size      calc.Bytes // 0 if not specified
-	Percent   string     // of Size, with one decimal; "" without a size
-	Brokers   int64      // specified or assumed; 0 for an instance's disk
-	Unbounded bool       // a topic never stops growing, and Used is the usage at the end of the simulation
+	Used      units.Bytes
+	Size      units.Bytes // 0 if not specified
+	Percent   string      // of Size, with one decimal; "" without a size
+	Brokers   int64       // specified or assumed; 0 for an instance's disk
+	Unbounded bool        // a topic never stops growing, and Used is the usage at the end of the simulation
 
 	// GrowsAfter is the specified horizon, if usage is still rising then. Otherwise it is 0.
-	GrowsAfter calc.Millis
+	GrowsAfter units.Millis
 }
 
 // DiskUsage returns the peak disk usage. It returns false if the plan has no disk or the usage of a topic is unknown.
@@ -37,7 +37,7 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 	if !u.known {
 		return DiskUsage{}, false
 	}
-	d.Used = calc.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead))) // Overhead is the space that the service uses itself
+	d.Used = units.Bytes(intmath.Add(int64(u.bytes), int64(limits.Overhead))) // Overhead is the space that the service uses itself
 	d.Unbounded = u.growing != nil
 	for _, t := range r.Topics {
 		if t.Traffic != nil {
@@ -65,13 +65,13 @@ func (r *Request) DiskUsage() (DiskUsage, bool) {
 }
 
 // diskSize returns the option disk.
-func (r *Request) diskSize() (calc.Bytes, bool) {
+func (r *Request) diskSize() (units.Bytes, bool) {
 	disk, known := r.option("disk")
-	return calc.Bytes(disk), known
+	return units.Bytes(disk), known
 }
 
 // finalDiskSize is diskSize after autoscaling.
-func (r *Request) finalDiskSize() (calc.Bytes, bool) {
+func (r *Request) finalDiskSize() (units.Bytes, bool) {
 	if grown, ok := r.grown(); ok {
 		return grown, true
 	}
@@ -79,7 +79,7 @@ func (r *Request) finalDiskSize() (calc.Bytes, bool) {
 }
 
 // sizeUnder returns the final size of the disk that has a load. Log directories can differ in size.
-func (r *Request) sizeUnder(u load) (calc.Bytes, bool) {
+func (r *Request) sizeUnder(u load) (units.Bytes, bool) {
 	final, known := r.finalDiskSize()
 	// The fullest log directory's own size applies, if it is known (above 0). That size is from before any autoscaling, so it is out of
 	// date once the disks have been enlarged.
@@ -102,7 +102,7 @@ func (r *Request) brokers() int64 {
 
 // occupied returns the peak size of one replica: the simulated size, or else the maximum that retention.bytes allows.
 // basis says which. ok is false if neither is available.
-func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
+func (r *Request) occupied(t *Topic) (b units.Bytes, basis string, ok bool) {
 	if tr := t.Traffic; tr != nil {
 		idle := tr.fromScenario && tr.Mean == 0 // its peak of 0 is a result, and does not mean unknown
 		switch {
@@ -126,8 +126,8 @@ func (r *Request) occupied(t *Topic) (b calc.Bytes, basis string, ok bool) {
 }
 
 // atSizeLimit is [Request.occupied] for a topic without a throughput.
-func (r *Request) atSizeLimit(t *Topic) (b calc.Bytes, basis string, ok bool) {
-	bytes := func(key string) calc.Bytes { n, _ := r.number(t, key); return calc.Bytes(n) }
+func (r *Request) atSizeLimit(t *Topic) (b units.Bytes, basis string, ok bool) {
+	bytes := func(key string) units.Bytes { n, _ := r.number(t, key); return units.Bytes(n) }
 	log := sim.LogConfig{
 		RetentionBytes: bytes("retention.bytes"), LocalRetentionBytes: bytes("local.retention.bytes"), RemoteStorage: r.tiered(t),
 		SegmentBytes: bytes("segment.bytes"), SegmentIndexBytes: bytes("segment.index.bytes"),
@@ -162,17 +162,17 @@ func (r *Request) measuredAt(t *Topic, partition int) int64 {
 	if size > 0 && t.skewed() && partition < len(t.Traffic.weights) {
 		size = intmath.MulDiv(intmath.Mul(size, t.partitions()), t.Traffic.weights[partition], t.Traffic.shares)
 	}
-	return int64(usage.OverheadOf(t.Config.Given).On(calc.Bytes(max(size, 0))))
+	return int64(usage.OverheadOf(t.Config.Given).On(units.Bytes(max(size, 0))))
 }
 
 // measuredOn returns the sum of the measured sizes on the disk that a ladder watches.
-func (r *Request) measuredOn(l *Ladder) calc.Bytes {
-	return calc.Bytes(r.bytesOnFullestDisk(l, r.measuredAt))
+func (r *Request) measuredOn(l *Ladder) units.Bytes {
+	return units.Bytes(r.bytesOnFullestDisk(l, r.measuredAt))
 }
 
 // leastOn returns what the disk that a ladder watches needs at least, although the throughput of some topics is unknown.
-func (r *Request) leastOn(l *Ladder) calc.Bytes {
-	return calc.Bytes(r.bytesOnFullestDisk(l, func(t *Topic, partition int) int64 {
+func (r *Request) leastOn(l *Ladder) units.Bytes {
+	return units.Bytes(r.bytesOnFullestDisk(l, func(t *Topic, partition int) int64 {
 		if tr := t.Traffic; tr == nil || tr.Worst || tr.example || r.lacksKeys(t) { // its peak is only an upper bound, or an example
 			return r.measuredAt(t, partition)
 		}
@@ -195,7 +195,7 @@ func (r *Request) occupiedBy(t *Topic) (sum int64) {
 type load struct {
 	dir     usage.Fullest
 	known   bool
-	bytes   calc.Bytes
+	bytes   units.Bytes
 	basis   string // how bytes was calculated, or why it is unknown
 	largest *Topic // the topic with the largest share
 	growing *Topic // a topic that never stops growing, if any
@@ -281,8 +281,8 @@ func (r *Request) largestShare(l *Ladder, u load) (text string) {
 }
 
 // internalShare returns a sentence, with a leading space, if Kafka's internal topics are a tenth or more of a disk's usage, or "".
-func (r *Request) internalShare(l *Ladder, used calc.Bytes) string {
-	if internal := calc.Bytes(r.bytesOnFullestDisk(l, noBytes)); internal > 0 && internal >= used/10 {
+func (r *Request) internalShare(l *Ladder, used units.Bytes) string {
+	if internal := units.Bytes(r.bytesOnFullestDisk(l, noBytes)); internal > 0 && internal >= used/10 {
 		return fmt.Sprintf(" Kafka's internal topics use up to %s of the disk.", r.size(internal))
 	}
 	return ""

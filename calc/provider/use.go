@@ -3,15 +3,15 @@ package provider
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Use compares reserved storage with simulated usage. Both figures exclude replicas.
 type Use struct {
-	Reserved  calc.Bytes
-	Simulated calc.Bytes // at the peak of each topic
-	Percent   string     // of Reserved, with one digit after the point
+	Reserved  units.Bytes
+	Simulated units.Bytes // at the peak of each topic
+	Percent   string      // of Reserved, with one digit after the point
 	Sentence  string
 }
 
@@ -40,7 +40,7 @@ func ReservedUse(r Request) (u Use, ok bool) {
 		}
 		sum = intmath.Add(sum, r.occupiedBy(t)) // all partitions, with one replica each
 	}
-	u.Reserved, u.Simulated = a.Reserved, calc.Bytes(sum)
+	u.Reserved, u.Simulated = a.Reserved, units.Bytes(sum)
 	u.Percent = percent(sum, int64(a.Reserved))
 	switch {
 	case u.Simulated <= u.Reserved:

@@ -1,12 +1,13 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ChartCompared is like [ChartWith], with a baseline's total in [Plot.Baseline]. The size axes cover both answers. The
 // baseline ends at its own horizon.
-func ChartCompared(a *calc.Answer, look *Look, baseline *calc.Answer, baselineLook *Look, w Window, yield func() bool) (c Chart, ok bool) {
+func ChartCompared(a *core.Answer, look *Look, baseline *core.Answer, baselineLook *Look, w Window, yield func() bool) (c Chart, ok bool) {
 	c = chartOf(a, look, w)
 	until := baseline.Timeline.Until()
 	c.Overview = overview(a, columnTops(envelopeColumns(baseline.Timeline, Window{0, min(until, a.Timeline.Until())})))
@@ -19,7 +20,7 @@ func ChartCompared(a *calc.Answer, look *Look, baseline *calc.Answer, baselineLo
 }
 
 // totals returns the disk usage in a window, in as much detail as a plot can show.
-func totals(a *calc.Answer, look *Look, w Window, yield func() bool) (all []sample, ok bool) {
+func totals(a *core.Answer, look *Look, w Window, yield func() bool) (all []sample, ok bool) {
 	if look.tooMany(w) {
 		return columnTops(envelopeColumns(a.Timeline, w)), true
 	}
@@ -41,7 +42,7 @@ func columnTops(cols []column) (all []sample) {
 }
 
 // covering widens a range of sizes so that it includes the samples.
-func covering(low, high calc.Bytes, all []sample) (calc.Bytes, calc.Bytes) {
+func covering(low, high units.Bytes, all []sample) (units.Bytes, units.Bytes) {
 	for i := range all {
 		low, high = min(low, all[i].total()), max(high, all[i].total())
 	}

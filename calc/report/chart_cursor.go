@@ -1,7 +1,8 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Cursor is a point in time on a chart.
@@ -14,13 +15,13 @@ type Cursor struct {
 
 // Gauge holds the values under a cursor.
 type Gauge struct {
-	usage     calc.Usage
-	notCopied calc.Bytes
+	usage     sim.Usage
+	notCopied units.Bytes
 	down      bool // remote storage is unavailable
 }
 
 // Gauge reads the log at a point in time.
-func (l *Look) Gauge(at calc.Millis) Gauge {
+func (l *Look) Gauge(at units.Millis) Gauge {
 	sim := l.At(at)
 	g := Gauge{usage: sim.Usage(), down: sim.RemoteIsDown()}
 	g.notCopied = min(sim.NotCopied(), g.usage.Log)
@@ -28,7 +29,7 @@ func (l *Look) Gauge(at calc.Millis) Gauge {
 }
 
 // CursorOf positions a cursor on a chart.
-func CursorOf(g Gauge, c *Chart, at calc.Millis) (k Cursor) {
+func CursorOf(g Gauge, c *Chart, at units.Millis) (k Cursor) {
 	s, size := sampleOf(at, g.usage), c.Detail.sizes().Text
 	k.X, k.Y = c.Window.percent(at), c.Detail.y(s.total())
 	k.Clock = Clock(at, clockUnit(c.Window))
@@ -44,6 +45,6 @@ func CursorOf(g Gauge, c *Chart, at calc.Millis) (k Cursor) {
 }
 
 // y returns the vertical position of a size, clamped to the plot.
-func (p *Plot) y(b calc.Bytes) float64 {
+func (p *Plot) y(b units.Bytes) float64 {
 	return max(0, min(p.scale.y(b), p.Height))
 }

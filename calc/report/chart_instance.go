@@ -4,28 +4,28 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the threshold that decides the verdict on an instance's disk, and fits the plot to it.
 
 // diskEvent is the highest threshold that a disk reaches, or else its lowest.
 type diskEvent struct {
-	line      int         // index in Disk.Lines
-	at        calc.Millis // or [calc.Never]
-	retention calc.Millis // the longest within the simulation, or 0
-	end       calc.Millis // of the time axis
+	line      int          // index in Disk.Lines
+	at        units.Millis // or [units.Never]
+	retention units.Millis // the longest within the simulation, or 0
+	end       units.Millis // of the time axis
 }
 
 func eventOf(d *provider.Disk) diskEvent {
-	e := diskEvent{at: calc.Never, end: d.Until}
+	e := diskEvent{at: units.Never, end: d.Until}
 	if len(d.Lines) == 0 {
 		return e
 	}
 	for i, l := range d.Lines {
-		if at := reachedAt(d, l); at != calc.Never {
+		if at := reachedAt(d, l); at != units.Never {
 			e.line, e.at = i, at
 		}
 	}
@@ -37,10 +37,10 @@ func eventOf(d *provider.Disk) diskEvent {
 	last := e.at
 	if !d.Lines[e.line].Effect.Breach() { // the usage may rise further, so the axis includes its peak
 		last = firstWith(d, d.Peak.Bytes-d.Peak.Bytes/50)
-		if e.at != calc.Never {
+		if e.at != units.Never {
 			last = max(last, e.at)
 		} else { // two more daily cleanups show that it rises no further
-			last = min(last, d.Until) + 2*calc.Day
+			last = min(last, d.Until) + 2*units.Day
 		}
 	}
 	last = min(max(last, e.retention, d.Until/100, 1), d.Until)
@@ -48,8 +48,8 @@ func eventOf(d *provider.Disk) diskEvent {
 	return e
 }
 
-// reachedAt returns when the service first acts on a threshold, or [calc.Never].
-func reachedAt(d *provider.Disk, l provider.Line) calc.Millis {
+// reachedAt returns when the service first acts on a threshold, or [units.Never].
+func reachedAt(d *provider.Disk, l provider.Line) units.Millis {
 	kinds := map[provider.Effect][]provider.Cleaning{provider.Lost: {provider.Forced, provider.Purge}, provider.Blocked: {provider.Protected}}[l.Effect]
 	if i := slices.IndexFunc(d.Marks, func(m provider.Mark) bool { return slices.Contains(kinds, m.Kind) }); i >= 0 {
 		return d.Marks[i].At
@@ -57,18 +57,18 @@ func reachedAt(d *provider.Disk, l provider.Line) calc.Millis {
 	if kinds == nil || slices.ContainsFunc(kinds, func(kind provider.Cleaning) bool { return d.Counts[kind] > 0 }) { // the marks may be cut
 		return firstWith(d, l.Bytes)
 	}
-	return calc.Never
+	return units.Never
 }
 
-// firstWith returns about when a disk first has some usage, or [calc.Never].
-func firstWith(d *provider.Disk, used calc.Bytes) calc.Millis {
+// firstWith returns about when a disk first has some usage, or [units.Never].
+func firstWith(d *provider.Disk, used units.Bytes) units.Millis {
 	for _, s := range d.Spans {
 		if s.Used.High >= used {
 			rise := float64(max(used-s.Used.Low, 0)) / float64(max(s.Used.High-s.Used.Low, 1))
-			return s.From + calc.Millis(rise*float64(s.To-s.From))
+			return s.From + units.Millis(rise*float64(s.To-s.From))
 		}
 	}
-	return calc.Never
+	return units.Never
 }
 
 // showEvent makes the disk size the top of the plot, and marks the event.
@@ -76,7 +76,7 @@ func (p *LevelPlot) showEvent(d *provider.Disk, e diskEvent, usage []Swing) {
 	w, l := p.Window, d.Lines[e.line]
 	p.scale, p.Sizes, p.Times = scale{high: d.Size, height: p.Height}, nil, ticksFrom("Start", w)
 	p.nameLevels(p.scale)
-	pointAt := func(at calc.Millis, used calc.Bytes) point {
+	pointAt := func(at units.Millis, used units.Bytes) point {
 		return point{px(w.X(at)), py(p.scale.y(min(used, d.Size)))}
 	}
 	curve := []point{pointAt(0, usage[0].Low)}
@@ -97,13 +97,13 @@ func (p *LevelPlot) showEvent(d *provider.Disk, e diskEvent, usage []Swing) {
 			p.Retention.Label = fmt.Sprintf("Retention of %s", Span(e.retention))
 		}
 	}
-	if e.at == calc.Never {
+	if e.at == units.Never {
 		p.Summary = fmt.Sprintf("Usage peaks at %s, and stays below all thresholds of the service.", p.sizes().Text(d.Peak.Bytes))
 		return
 	}
 	when := e.at
-	if when >= 10*calc.Hour {
-		when -= when % calc.Hour
+	if when >= 10*units.Hour {
+		when -= when % units.Hour
 	}
 	p.Reached = &Tick{At: w.X(e.at), Label: fmt.Sprintf("From %s", Span(when))}
 	p.Summary = fmt.Sprintf("Usage reaches %d%s%% after %s. Then %s.", l.Percent, space, Span(when), l.Action)

@@ -1,7 +1,7 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // LaneFilm charts segment lifetimes, one row per segment: local in the upper half of the row, remote in the
@@ -16,7 +16,7 @@ type LaneFilm struct {
 
 // LaneRow is a segment.
 type LaneRow struct {
-	Base calc.Offset
+	Base units.Offset
 	Says string // text alternative
 	Bars []LaneBar
 }
@@ -45,11 +45,11 @@ const maxLaneRows = 14
 
 // laneFilm draws an evenly spaced selection of the segments.
 func laneFilm(lives []laneLife, w Window, danger *Danger) *LaneFilm {
-	spans := map[calc.Offset][2]calc.Millis{}
+	spans := map[units.Offset][2]units.Millis{}
 	for i := range danger.Windows {
 		v := &danger.Windows[i]
 		if from, to, ok := danger.span(v); ok {
-			spans[v.Base] = [2]calc.Millis{from, to}
+			spans[v.Base] = [2]units.Millis{from, to}
 		}
 	}
 	lives = append(danger.left(w), lives...)
@@ -61,9 +61,9 @@ func laneFilm(lives []laneLife, w Window, danger *Danger) *LaneFilm {
 	return f
 }
 
-func (f *LaneFilm) row(l *laneLife, w Window, dangles map[calc.Offset][2]calc.Millis) {
+func (f *LaneFilm) row(l *laneLife, w Window, dangles map[units.Offset][2]units.Millis) {
 	r := LaneRow{Base: l.base}
-	bar := func(state LaneState, there *bool, from, to calc.Millis) {
+	bar := func(state LaneState, there *bool, from, to units.Millis) {
 		from, to = max(from, w.From), min(to, w.To)
 		if to < from || from > w.To || to < w.From {
 			return
@@ -82,7 +82,7 @@ func (f *LaneFilm) row(l *laneLife, w Window, dangles map[calc.Offset][2]calc.Mi
 	if l.deleted < l.gone {
 		bar(LaneWaiting, &f.Waiting, l.deleted, l.gone)
 	}
-	if l.copied != calc.Never {
+	if l.copied != units.Never {
 		if d, ok := dangles[l.base]; ok {
 			bar(LaneRemote, &f.Remote, l.copied, d[0])
 			bar(LaneDangling, &f.Dangling, max(d[0], l.copied), d[1])

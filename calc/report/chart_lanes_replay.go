@@ -4,44 +4,46 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // laneLife is the local and remote life cycle of a segment. Times that are not reached are Never.
 type laneLife struct {
-	base                   calc.Offset
-	bytes                  calc.Bytes
-	newest                 calc.Millis
-	begin, closed          calc.Millis
-	deleted, gone          calc.Millis // local deletion of the segment, and of its files
-	copied, expired        calc.Millis // end of the upload, and remote deletion
-	local, active, present bool        // current state: in the local log, active, in remote storage
+	base                   units.Offset
+	bytes                  units.Bytes
+	newest                 units.Millis
+	begin, closed          units.Millis
+	deleted, gone          units.Millis // local deletion of the segment, and of its files
+	copied, expired        units.Millis // end of the upload, and remote deletion
+	local, active, present bool         // current state: in the local log, active, in remote storage
 }
 
 // laneTrack follows the segments of a partition.
 type laneTrack struct {
 	lives    []laneLife
-	place    map[calc.Offset]int
-	both     calc.Bytes // uploaded part of the local log
-	deleting calc.Offset
+	place    map[units.Offset]int
+	both     units.Bytes // uploaded part of the local log
+	deleting units.Offset
 	fails    bool // the current remote deletion cleans up a failed upload
 
 	waiting []int // closed segments that are not yet uploaded, oldest first
 	pastTo  int   // number of waiting segments that are past the local retention time
-	past    calc.Bytes
+	past    units.Bytes
 }
 
 // stepsBetween is the number of simulation steps between calls of yield.
 const stepsBetween = 64
 
 // replayLanes replays a window and returns the usage at each step and the life cycle of each segment.
-func replayLanes(a *calc.Answer, w Window, yield func() bool) (all []laneSample, lives []laneLife, ok bool) {
-	sim := a.Timeline.At(w.From)
-	t := newLaneTrack(sim, w.From)
-	take := func(at calc.Millis, u calc.Usage) {
+func replayLanes(a *core.Answer, w Window, yield func() bool) (all []laneSample, lives []laneLife, ok bool) {
+	simulation := a.Timeline.At(w.From)
+	t := newLaneTrack(simulation, w.From)
+	take := func(at units.Millis, u sim.Usage) {
 		s := laneSample{sample: sampleOf(at, u), alone: max(u.Log-t.both, 0), remote: u.Remote}
-		s.past = min(t.pastAt(sim, at, u.Log), s.alone)
+		s.past = min(t.pastAt(simulation, at, u.Log), s.alone)
 		if n := len(all); n > 0 {
 			s.at = max(s.at, all[n-1].at)
 			if s == all[n-1] {
@@ -50,10 +52,10 @@ func replayLanes(a *calc.Answer, w Window, yield func() bool) (all []laneSample,
 		}
 		all = append(all, s)
 	}
-	before := sim.Usage()
+	before := simulation.Usage()
 	take(w.From, before)
 	for steps := 1; ; steps++ {
-		next, more := sim.Next()
+		next, more := simulation.Next()
 		if !more || next > w.To {
 			break
 		}
@@ -61,42 +63,42 @@ func replayLanes(a *calc.Answer, w Window, yield func() bool) (all []laneSample,
 			return nil, nil, false
 		}
 		take(next, before)
-		for _, e := range sim.StepBefore(w.To+1, true) {
-			t.apply(e, sim)
+		for _, e := range simulation.StepBefore(w.To+1, true) {
+			t.apply(e, simulation)
 		}
-		before = sim.Usage()
-		take(sim.Now(), before)
+		before = simulation.Usage()
+		take(simulation.Now(), before)
 	}
 	take(w.To, before)
 	return all, t.lives, true
 }
 
 // newLaneTrack returns the state of all segments at a time.
-func newLaneTrack(sim *calc.Simulation, at calc.Millis) *laneTrack {
-	t := &laneTrack{place: map[calc.Offset]int{}, deleting: -1}
+func newLaneTrack(sim *sim.Simulation, at units.Millis) *laneTrack {
+	t := &laneTrack{place: map[units.Offset]int{}, deleting: -1}
 	for _, r := range sim.RemoteSegments() {
-		if r.Failed || r.Finished == calc.Never {
+		if r.Failed || r.Finished == units.Never {
 			continue
 		}
 		t.place[r.Base] = len(t.lives)
 		t.lives = append(t.lives, laneLife{base: r.Base, bytes: r.Log, begin: at, closed: min(r.Finished, at), deleted: min(at-1, r.Finished),
-			gone: min(at-1, r.Finished), copied: min(r.Finished, at), expired: calc.Never, present: true})
+			gone: min(at-1, r.Finished), copied: min(r.Finished, at), expired: units.Never, present: true})
 	}
 	for _, g := range sim.Lives() {
 		i, known := t.place[g.Base]
 		if !known {
 			i = len(t.lives)
 			t.place[g.Base] = i
-			t.lives = append(t.lives, laneLife{base: g.Base, copied: calc.Never, expired: calc.Never})
+			t.lives = append(t.lives, laneLife{base: g.Base, copied: units.Never, expired: units.Never})
 		}
 		life := &t.lives[i]
 		life.bytes, life.newest, life.begin = g.Bytes, g.Newest, min(g.First, at)
-		life.closed, life.deleted, life.gone = at, calc.Never, calc.Never
+		life.closed, life.deleted, life.gone = at, units.Never, units.Never
 		switch {
 		case g.Deleted:
 			life.deleted, life.gone = min(g.Gone, at), g.Due
 		case g.Active:
-			life.closed, life.active, life.local = calc.Never, true, true
+			life.closed, life.active, life.local = units.Never, true, true
 		default:
 			life.local = true
 		}
@@ -120,22 +122,22 @@ func newLaneTrack(sim *calc.Simulation, at calc.Millis) *laneTrack {
 }
 
 // apply updates the segments for an event.
-func (t *laneTrack) apply(e calc.Event, sim *calc.Simulation) {
+func (t *laneTrack) apply(e sim.Event, simulation *sim.Simulation) {
 	i, known := t.place[e.Base]
 	switch e.Kind {
-	case calc.Roll:
-		t.close(sim, e.At)
+	case sim.Roll:
+		t.close(simulation, e.At)
 		t.begin(e)
-	case calc.Replace:
+	case sim.Replace:
 		t.leave(e.Base, e.At)
 		t.begin(e)
-	case calc.Delete:
+	case sim.Delete:
 		t.leave(e.Base, e.At)
-	case calc.Remove:
-		if known && t.lives[i].deleted != calc.Never {
+	case sim.Remove:
+		if known && t.lives[i].deleted != units.Never {
 			t.lives[i].gone = e.At
 		}
-	case calc.CopyFinished:
+	case sim.CopyFinished:
 		if known {
 			life := &t.lives[i]
 			life.copied, life.present = e.At, true
@@ -144,18 +146,18 @@ func (t *laneTrack) apply(e calc.Event, sim *calc.Simulation) {
 			}
 			t.dequeue(i)
 		}
-	case calc.RemoteDeleteStarted:
-		t.deleting, t.fails = e.Base, e.Reason == calc.CopyFails
-	case calc.RemoteDeleteFinished:
+	case sim.RemoteDeleteStarted:
+		t.deleting, t.fails = e.Base, e.Reason == sim.CopyFails
+	case sim.RemoteDeleteFinished:
 		if known && t.lives[i].present && !(t.fails && t.deleting == e.Base) {
 			t.lives[i].present, t.lives[i].expired = false, e.At
 		}
-	case calc.Copied:
-		t.both = max(sim.Usage().Log-sim.NotCopied(), 0)
-	case calc.TopicGone, calc.DirGone:
+	case sim.Copied:
+		t.both = max(simulation.Usage().Log-simulation.NotCopied(), 0)
+	case sim.TopicGone, sim.DirGone:
 		for k := range t.lives {
 			life := &t.lives[k]
-			if e.Kind == calc.DirGone {
+			if e.Kind == sim.DirGone {
 				life.gone = min(life.gone, e.At)
 			}
 			life.deleted, life.closed = min(life.deleted, e.At), min(life.closed, e.At)
@@ -166,7 +168,7 @@ func (t *laneTrack) apply(e calc.Event, sim *calc.Simulation) {
 }
 
 // close rolls the active segment.
-func (t *laneTrack) close(sim *calc.Simulation, at calc.Millis) {
+func (t *laneTrack) close(sim *sim.Simulation, at units.Millis) {
 	for i := len(t.lives) - 1; i >= 0; i-- {
 		if life := &t.lives[i]; life.active {
 			life.active, life.closed = false, at
@@ -180,14 +182,14 @@ func (t *laneTrack) close(sim *calc.Simulation, at calc.Millis) {
 }
 
 // begin adds a new active segment. A deleted segment may have had the same base offset.
-func (t *laneTrack) begin(e calc.Event) {
+func (t *laneTrack) begin(e sim.Event) {
 	t.place[e.Base] = len(t.lives)
-	t.lives = append(t.lives, laneLife{base: e.Base, begin: e.At, closed: calc.Never, deleted: calc.Never, gone: calc.Never,
-		copied: calc.Never, expired: calc.Never, local: true, active: true})
+	t.lives = append(t.lives, laneLife{base: e.Base, begin: e.At, closed: units.Never, deleted: units.Never, gone: units.Never,
+		copied: units.Never, expired: units.Never, local: true, active: true})
 }
 
 // leave removes a segment from the local log.
-func (t *laneTrack) leave(base calc.Offset, at calc.Millis) {
+func (t *laneTrack) leave(base units.Offset, at units.Millis) {
 	i, ok := t.place[base]
 	if !ok || !t.lives[i].local {
 		return
@@ -215,7 +217,7 @@ func (t *laneTrack) dequeue(i int) {
 }
 
 // pastAt returns the bytes of closed segments that local retention would delete if they were uploaded.
-func (t *laneTrack) pastAt(sim *calc.Simulation, at calc.Millis, log calc.Bytes) calc.Bytes {
+func (t *laneTrack) pastAt(sim *sim.Simulation, at units.Millis, log units.Bytes) units.Bytes {
 	c := sim.Config()
 	ms, limit := c.LocalRetention()
 	for t.pastTo < len(t.waiting) {

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // LaneTableRow is one row of the tiered chart's data table.
@@ -13,14 +15,14 @@ type LaneTableRow struct{ Clock, Local, Alone, Remote, Dangling, Segments, What 
 
 // laneStop is a table row before orphaned data is added.
 type laneStop struct {
-	at    calc.Millis
+	at    units.Millis
 	what  string
-	usage calc.Usage
-	alone calc.Bytes
+	usage sim.Usage
+	alone units.Bytes
 }
 
 // laneStops returns rows at equal intervals, at the peak, and at the start and end of each outage.
-func laneStops(a *calc.Answer, w Window, yield func() bool) (stops []laneStop, ok bool) {
+func laneStops(a *core.Answer, w Window, yield func() bool) (stops []laneStop, ok bool) {
 	step := timeStep(w.To-w.From, 12)
 	for at := (w.From + step - 1) / step * step; at <= w.To; at += step {
 		stops = append(stops, laneStop{at: at})
@@ -52,11 +54,11 @@ func laneStops(a *calc.Answer, w Window, yield func() bool) (stops []laneStop, o
 }
 
 // markedStops labels the stop at a time within the window, and adds it if necessary.
-func markedStops(stops []laneStop, w Window, at calc.Millis, what string) []laneStop {
+func markedStops(stops []laneStop, w Window, at units.Millis, what string) []laneStop {
 	if at < w.From || at > w.To {
 		return stops
 	}
-	i, found := slices.BinarySearchFunc(stops, at, func(s laneStop, at calc.Millis) int { return cmp.Compare(s.at, at) })
+	i, found := slices.BinarySearchFunc(stops, at, func(s laneStop, at units.Millis) int { return cmp.Compare(s.at, at) })
 	if !found {
 		return slices.Insert(stops, i, laneStop{at: at, what: what})
 	}

@@ -7,22 +7,23 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // tieredAnswer is a tiered log with an outage.
-func tieredAnswer(t *testing.T, pairs ...string) calc.Answer {
+func tieredAnswer(t *testing.T, pairs ...string) core.Answer {
 	t.Helper()
-	in := calc.Defaults()
+	in := core.Defaults()
 	all := append([]string{"remote.storage.enable", "true", "produce", "1MiB/s", "retention.ms", "1d", "local.retention.ms", "1h", "segment.bytes", "64MiB",
 		"horizon", "2d", "steps", "30h remote-down 3h"}, pairs...)
 	for i := 0; i < len(all); i += 2 {
 		require.NoError(t, in.Set(all[i], all[i+1]))
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(t, err)
-	return calc.Run(s)
+	return core.Run(s)
 }
 
 // Every sample of the lanes is what the simulation says at that time: on disk, not copied, in the store. A sample may be taken
@@ -34,7 +35,7 @@ func TestLanesAgreeWithTheSimulation(t *testing.T) {
 			pairs = []string{"remote.upload.rate", "2MiB/s", "remote.upload.latency", "20s"}
 		}
 		a := tieredAnswer(t, pairs...)
-		for _, w := range []Window{{0, a.Timeline.Until()}, {29 * calc.Hour, 35 * calc.Hour}} {
+		for _, w := range []Window{{0, a.Timeline.Until()}, {29 * units.Hour, 35 * units.Hour}} {
 			all, lives, ok := replayLanes(&a, w, nil)
 			require.True(t, ok)
 			require.NotEmpty(t, lives)
@@ -61,12 +62,12 @@ func TestPastLocalRetentionWaits(t *testing.T) {
 	require.NotEmpty(t, l.Past)
 	w := l.Window
 	for _, b := range l.Past {
-		assert.GreaterOrEqual(t, b.X, w.percent(31*calc.Hour-7*calc.Minute), "an hour after the last copy, which was two minutes before; a column is 5 min")
-		assert.LessOrEqual(t, b.X+b.Width, w.percent(33*calc.Hour+10*calc.Minute))
+		assert.GreaterOrEqual(t, b.X, w.percent(31*units.Hour-7*units.Minute), "an hour after the last copy, which was two minutes before; a column is 5 min")
+		assert.LessOrEqual(t, b.X+b.Width, w.percent(33*units.Hour+10*units.Minute))
 		assert.Greater(t, b.Height, 0.0)
 	}
 	require.Len(t, l.Outages, 1)
-	assert.InDelta(t, w.percent(30*calc.Hour), l.Outages[0].X, 0.001)
+	assert.InDelta(t, w.percent(30*units.Hour), l.Outages[0].X, 0.001)
 	assert.Contains(t, l.Outages[0].Label, "3\u00a0h")
 	assert.Contains(t, l.Summary, SizeText(l.High))
 }
@@ -81,14 +82,14 @@ func TestLaneFilm(t *testing.T) {
 	assert.True(t, f.Active && f.Alone && f.Both && f.Remote)
 	assert.False(t, f.Dangling)
 	first := f.Rows[0]
-	f = playedLanes(&a, whole).Lanes(Danger{Windows: []calc.Window{{Base: first.Base, Lost: 10 * calc.Hour, Deleted: 24 * calc.Hour}}, Restart: calc.Never}).Lives
+	f = playedLanes(&a, whole).Lanes(Danger{Windows: []core.Window{{Base: first.Base, Lost: 10 * units.Hour, Deleted: 24 * units.Hour}}, Restart: units.Never}).Lives
 	assert.True(t, f.Dangling)
 	for _, row := range f.Rows {
 		for i, b := range row.Bars {
 			assert.GreaterOrEqual(t, b.Width, 0.0)
 			assert.LessOrEqual(t, b.X+b.Width, 100.001)
 			if b.State == LaneDangling {
-				assert.InDelta(t, whole.percent(10*calc.Hour), b.X, 0.001)
+				assert.InDelta(t, whole.percent(10*units.Hour), b.X, 0.001)
 				assert.Equal(t, LaneRemote, row.Bars[i-1].State)
 			}
 		}
@@ -125,11 +126,11 @@ func TestDiskInTheLanes(t *testing.T) {
 	l := playedLanes(&a, Window{0, a.Timeline.Until()}).Lanes(Danger{})
 	require.NotNil(t, l.Disk)
 	assert.Equal(t, "disk per replica", l.Disk.Key)
-	assert.Equal(t, 8*calc.GiB, l.Disk.Bytes)
-	says := OutageDisk(a.Disk.Size, 30*calc.Hour, a.Disk.Full.At, false, a.Timeline.Until()).String()
+	assert.Equal(t, 8*units.GiB, l.Disk.Bytes)
+	says := OutageDisk(a.Disk.Size, 30*units.Hour, a.Disk.Full.At, false, a.Timeline.Until()).String()
 	assert.Contains(t, says, "is full 2\u00a0h")
-	assert.Contains(t, OutageDisk(a.Disk.Size, 0, calc.Never, true, calc.Day).String(), "even if the outage never ends")
-	assert.Contains(t, OutageDisk(a.Disk.Size, calc.Day, calc.Hour, false, calc.Day).String(), "before the outage starts")
+	assert.Contains(t, OutageDisk(a.Disk.Size, 0, units.Never, true, units.Day).String(), "even if the outage never ends")
+	assert.Contains(t, OutageDisk(a.Disk.Size, units.Day, units.Hour, false, units.Day).String(), "before the outage starts")
 }
 
 // Too much to play again is drawn from the envelope, without parts and without lives.
@@ -140,11 +141,11 @@ func TestLanesOfALongTime(t *testing.T) {
 	assert.Nil(t, l.Lives)
 	assert.Positive(t, l.Column)
 	assert.NotEmpty(t, l.Down.Alone)
-	l = playedLanes(&a, Window{0, calc.Hour}).Lanes(Danger{})
+	l = playedLanes(&a, Window{0, units.Hour}).Lanes(Danger{})
 	assert.NotNil(t, l.Lives)
 }
 
-func playedLanes(a *calc.Answer, w Window) *LanePlay {
+func playedLanes(a *core.Answer, w Window) *LanePlay {
 	p, _ := PlayLanesWith(a, w, nil)
 	return p
 }

@@ -3,27 +3,28 @@ package report
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Danger describes which remote segments of a partition are orphaned, according to the metadata check. The
 // zero value means that nothing is known.
 type Danger struct {
-	Windows []calc.Window
+	Windows []core.Window
 	// Restart is when all brokers restart; segments without metadata are orphaned permanently from then on.
-	// With [calc.Never], a segment counts for as long as a restart would orphan it.
-	Restart calc.Millis
-	Until   calc.Millis // nothing is known after this time
+	// With [units.Never], a segment counts for as long as a restart would orphan it.
+	Restart units.Millis
+	Until   units.Millis // nothing is known after this time
 }
 
 // DangerOf extracts the data for partition 0 of the first topic. A truncated list would understate the risk, so it counts as
 // unknown.
-func DangerOf(f *calc.MetadataFinding) Danger {
+func DangerOf(f *core.MetadataFinding) Danger {
 	if f == nil || f.Short {
 		return Danger{}
 	}
-	d := Danger{Windows: f.Windows, Restart: calc.Never, Until: f.Horizon}
+	d := Danger{Windows: f.Windows, Restart: units.Never, Until: f.Horizon}
 	if f.Chosen {
 		d.Restart = f.Restart.At
 	}
@@ -31,24 +32,24 @@ func DangerOf(f *calc.MetadataFinding) Danger {
 }
 
 // Chosen reports whether the user chose the restart time.
-func (d *Danger) Chosen() bool { return len(d.Windows) > 0 && d.Restart != calc.Never }
+func (d *Danger) Chosen() bool { return len(d.Windows) > 0 && d.Restart != units.Never }
 
 // span returns the interval in which a segment is orphaned. ok is false if it never is.
-func (d *Danger) span(v *calc.Window) (from, to calc.Millis, ok bool) {
+func (d *Danger) span(v *core.Window) (from, to units.Millis, ok bool) {
 	switch {
 	case !d.Chosen():
 		return v.Lost, v.Deleted, true
 	case v.Lost <= d.Restart && d.Restart < v.Deleted:
-		return d.Restart, calc.Never, true
+		return d.Restart, units.Never, true
 	}
 	return 0, 0, false
 }
 
 // orphanChange is a change in the amount of orphaned data.
 type orphanChange struct {
-	at       calc.Millis
-	dangling calc.Bytes // may be negative
-	stays    calc.Bytes // bytes that stay in remote storage past their deletion time
+	at       units.Millis
+	dangling units.Bytes // may be negative
+	stays    units.Bytes // bytes that stay in remote storage past their deletion time
 }
 
 // steps returns the changes in time order, merging simultaneous ones.
@@ -61,9 +62,9 @@ func (d *Danger) steps() []orphanChange {
 			continue
 		}
 		all = append(all, orphanChange{at: from, dangling: v.Log})
-		if to != calc.Never {
+		if to != units.Never {
 			all = append(all, orphanChange{at: to, dangling: -v.Log})
-		} else if v.Deleted != calc.Never {
+		} else if v.Deleted != units.Never {
 			all = append(all, orphanChange{at: v.Deleted, stays: v.Log})
 		}
 	}
@@ -81,7 +82,7 @@ func (d *Danger) steps() []orphanChange {
 }
 
 // at returns the orphaned bytes at a time, and how many of them the simulation has already deleted.
-func (d *Danger) at(t calc.Millis) (dangling, stays calc.Bytes) {
+func (d *Danger) at(t units.Millis) (dangling, stays units.Bytes) {
 	for i := range d.Windows {
 		v := &d.Windows[i]
 		from, to, ok := d.span(v)
@@ -139,10 +140,10 @@ func (d *Danger) mark(all []laneSample) []laneSample {
 }
 
 // between interpolates between two samples.
-func between(a, b *laneSample, at calc.Millis) laneSample {
+func between(a, b *laneSample, at units.Millis) laneSample {
 	s := *a
 	part := float64(at-a.at) / float64(max(b.at-a.at, 1))
-	on := func(to *calc.Bytes, next calc.Bytes) { *to += calc.Bytes(float64(next-*to) * part) }
+	on := func(to *units.Bytes, next units.Bytes) { *to += units.Bytes(float64(next-*to) * part) }
 	s.at = at
 	on(&s.log, b.log)
 	on(&s.rest, b.rest)

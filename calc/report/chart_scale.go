@@ -4,8 +4,8 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Tick is a tick mark on an axis.
@@ -17,11 +17,11 @@ type Tick struct {
 
 // scale maps bytes to pixels from the top.
 type scale struct {
-	low, high calc.Bytes // of the axis
-	height    float64    // pixels
+	low, high units.Bytes // of the axis
+	height    float64     // pixels
 }
 
-func (s scale) y(b calc.Bytes) float64 {
+func (s scale) y(b units.Bytes) float64 {
 	if s.high <= s.low {
 		return s.height
 	}
@@ -30,7 +30,7 @@ func (s scale) y(b calc.Bytes) float64 {
 
 // sizeScale returns an axis from low to high with about the given number of ticks. The axis starts at 0
 // unless all values are near the top, where the curve would look flat; broken is then true.
-func sizeScale(units format.Units, low, high calc.Bytes, height float64, ticks int) (s scale, marks []Tick, broken bool) {
+func sizeScale(sizeUnits format.Units, low, high units.Bytes, height float64, ticks int) (s scale, marks []Tick, broken bool) {
 	high = max(high, 1)
 	broken = float64(low) > 0.7*float64(high)
 	if !broken {
@@ -40,9 +40,9 @@ func sizeScale(units format.Units, low, high calc.Bytes, height float64, ticks i
 	stepIn := func(unit format.Unit) float64 {
 		return roundStep(float64(span) / float64(ticks) / float64(unit.Size))
 	}
-	unit := units.UnitFor(high)
+	unit := sizeUnits.UnitFor(high)
 	for unit.Size > 1 && stepIn(unit) < 0.01 {
-		unit = units.UnitFor(unit.Size - 1)
+		unit = sizeUnits.UnitFor(unit.Size - 1)
 	}
 	step, size := stepIn(unit), float64(unit.Size)
 	if unit.Size == 1 {
@@ -56,13 +56,13 @@ func sizeScale(units format.Units, low, high calc.Bytes, height float64, ticks i
 	if broken && float64(low)/size/step < first+0.1 && first > 0 {
 		first--
 	}
-	s = scale{low: calc.Bytes(first * step * size), high: calc.Bytes(last * step * size), height: height}
+	s = scale{low: units.Bytes(first * step * size), high: units.Bytes(last * step * size), height: height}
 	places := 0
 	for p := step; p < 0.999 && places < 6; places++ {
 		p *= 10
 	}
 	for i := first; i <= last; i++ {
-		b := calc.Bytes(i * step * size)
+		b := units.Bytes(i * step * size)
 		label := unit.Number(b, places)
 		if b == 0 {
 			label = "0"
@@ -76,17 +76,17 @@ func sizeScale(units format.Units, low, high calc.Bytes, height float64, ticks i
 }
 
 // timeSteps are the possible intervals between the ticks of a time axis.
-var timeSteps = []calc.Millis{
+var timeSteps = []units.Millis{
 	1, 2, 5, 10, 20, 50, 100, 200, 500,
-	calc.Second, 2 * calc.Second, 5 * calc.Second, 10 * calc.Second, 15 * calc.Second, 30 * calc.Second,
-	calc.Minute, 2 * calc.Minute, 5 * calc.Minute, 10 * calc.Minute, 15 * calc.Minute, 30 * calc.Minute,
-	calc.Hour, 2 * calc.Hour, 3 * calc.Hour, 6 * calc.Hour, 12 * calc.Hour,
-	calc.Day, 2 * calc.Day, 5 * calc.Day, 7 * calc.Day, 14 * calc.Day, 28 * calc.Day, 56 * calc.Day, 91 * calc.Day,
-	182 * calc.Day, 364 * calc.Day, 2 * 364 * calc.Day, 5 * 364 * calc.Day, 10 * 364 * calc.Day, 20 * 364 * calc.Day,
+	units.Second, 2 * units.Second, 5 * units.Second, 10 * units.Second, 15 * units.Second, 30 * units.Second,
+	units.Minute, 2 * units.Minute, 5 * units.Minute, 10 * units.Minute, 15 * units.Minute, 30 * units.Minute,
+	units.Hour, 2 * units.Hour, 3 * units.Hour, 6 * units.Hour, 12 * units.Hour,
+	units.Day, 2 * units.Day, 5 * units.Day, 7 * units.Day, 14 * units.Day, 28 * units.Day, 56 * units.Day, 91 * units.Day,
+	182 * units.Day, 364 * units.Day, 2 * 364 * units.Day, 5 * 364 * units.Day, 10 * 364 * units.Day, 20 * 364 * units.Day,
 }
 
 // timeStep returns the smallest round step that divides span into at most the given number of parts.
-func timeStep(span calc.Millis, parts int64) calc.Millis {
+func timeStep(span units.Millis, parts int64) units.Millis {
 	for _, step := range timeSteps {
 		if int64(span/step) <= parts {
 			return step
@@ -99,19 +99,19 @@ func timeStep(span calc.Millis, parts int64) calc.Millis {
 func timeTicks(w Window, parts int64) (ticks []Tick) {
 	step := timeStep(w.To-w.From, parts)
 	first := (w.From + step - 1) / step * step
-	day := calc.Millis(-1)
+	day := units.Millis(-1)
 	for i, at := 0, first; at <= w.To; i, at = i+1, at+step {
 		t := Tick{At: w.percent(at), Minor: i%2 == 1}
-		switch d := at / calc.Day; {
+		switch d := at / units.Day; {
 		case at == 0:
 			t.Label, day = "0", 0
-		case step >= calc.Day:
+		case step >= units.Day:
 			t.Label = strconv.FormatInt(int64(d), 10) + space + "d"
 		case d != day:
 			day = d
 			t.Label, t.Minor = axisClock(at, step), false
 		default:
-			t.Label = axisClock(at%calc.Day, step)
+			t.Label = axisClock(at%units.Day, step)
 		}
 		ticks = append(ticks, t)
 	}
@@ -119,24 +119,24 @@ func timeTicks(w Window, parts int64) (ticks []Tick) {
 }
 
 // axisClock formats a time compactly for an axis, such as "3 h 05" or "27 d 3 h".
-func axisClock(at, step calc.Millis) string {
-	if step >= calc.Hour || at%calc.Hour == 0 && at >= calc.Hour {
-		return clock(at, calc.Hour, true)
+func axisClock(at, step units.Millis) string {
+	if step >= units.Hour || at%units.Hour == 0 && at >= units.Hour {
+		return clock(at, units.Hour, true)
 	}
-	if at >= calc.Hour && step >= calc.Minute {
-		text := Clock(at-at%calc.Hour, calc.Hour)
-		m := int64(at % calc.Hour / calc.Minute)
+	if at >= units.Hour && step >= units.Minute {
+		text := Clock(at-at%units.Hour, units.Hour)
+		m := int64(at % units.Hour / units.Minute)
 		if m < 10 {
 			return text + space + "0" + strconv.FormatInt(m, 10)
 		}
 		return text + space + strconv.FormatInt(m, 10)
 	}
-	unit := calc.Second
+	unit := units.Second
 	switch {
-	case step < calc.Second:
+	case step < units.Second:
 		unit = 1
-	case step >= calc.Minute:
-		unit = calc.Minute
+	case step >= units.Minute:
+		unit = units.Minute
 	}
 	return clock(at, unit, true)
 }

@@ -3,14 +3,16 @@ package report
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Row is one row of a chart's data table.
 type Row struct {
-	At                        calc.Millis
+	At                        units.Millis
 	Clock                     string
 	Log, Indexes, Wait, Total string
 	What                      string
@@ -22,7 +24,7 @@ const maxRows = 40
 
 // TableWith is like [Table]. yield may be nil; it is called periodically, and ok is false if it returns
 // false.
-func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []Row, ok bool) {
+func TableWith(a *core.Answer, look *Look, w Window, yield func() bool) (rows []Row, ok bool) {
 	if look.eventsIn(w) > maxAhead {
 		return spansOf(a, look, w, yield)
 	}
@@ -30,7 +32,7 @@ func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []
 		return nil, false
 	}
 	unit, sizes := clockUnit(w), cmp.Or(look.sizes(), outcome.SizesOf(a))
-	row := func(at calc.Millis, u calc.Usage, what, key string) {
+	row := func(at units.Millis, u sim.Usage, what, key string) {
 		s := sampleOf(at, u)
 		rows = append(rows, Row{at, Clock(at, unit), sizes.Text(s.log), sizes.Text(s.rest), sizes.Text(s.wait), sizes.Text(s.total()), what, key})
 	}
@@ -70,12 +72,12 @@ func TableWith(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []
 
 // spansOf tabulates the minimum and maximum per interval. Windows that are too long to replay use the
 // envelope.
-func spansOf(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []Row, ok bool) {
+func spansOf(a *core.Answer, look *Look, w Window, yield func() bool) (rows []Row, ok bool) {
 	t := spanTable{step: timeStep(w.To-w.From, 12), unit: clockUnit(w), from: -1, sizes: cmp.Or(look.sizes(), outcome.SizesOf(a))}
 	if look.tooMany(w) {
 		for _, b := range a.Timeline.Envelope() {
 			if b.To > w.From && b.From <= w.To {
-				t.add(max(b.From, w.From), [4]calc.Range[calc.Bytes]{b.Log, {}, {}, b.Allocated})
+				t.add(max(b.From, w.From), [4]sim.Range[units.Bytes]{b.Log, {}, {}, b.Allocated})
 			}
 		}
 		t.end()
@@ -88,11 +90,11 @@ func spansOf(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []Ro
 		return nil, false
 	}
 	all, _, ok := samples(look.At(w.From).Clone(), w, yield)
-	var last [4]calc.Range[calc.Bytes]
+	var last [4]sim.Range[units.Bytes]
 	for i := range all {
 		s := &all[i]
-		one := func(b calc.Bytes) calc.Range[calc.Bytes] { return calc.Range[calc.Bytes]{Low: b, High: b} }
-		what := [4]calc.Range[calc.Bytes]{one(s.log), one(s.rest), one(s.wait), one(s.total())}
+		one := func(b units.Bytes) sim.Range[units.Bytes] { return sim.Range[units.Bytes]{Low: b, High: b} }
+		what := [4]sim.Range[units.Bytes]{one(s.log), one(s.rest), one(s.wait), one(s.total())}
 		if t.from >= 0 {
 			t.widen(what) // usage is linear between samples, also across the end of an interval
 		}
@@ -108,13 +110,13 @@ func spansOf(a *calc.Answer, look *Look, w Window, yield func() bool) (rows []Ro
 
 // spanTable accumulates minimums and maximums into equal intervals.
 type spanTable struct {
-	step, unit, from calc.Millis
-	now              [4]calc.Range[calc.Bytes] // log, indexes, waiting, all
+	step, unit, from units.Millis
+	now              [4]sim.Range[units.Bytes] // log, indexes, waiting, all
 	rows             []Row
 	sizes            format.Sizes
 }
 
-func (t *spanTable) add(at calc.Millis, what [4]calc.Range[calc.Bytes]) {
+func (t *spanTable) add(at units.Millis, what [4]sim.Range[units.Bytes]) {
 	if t.from < 0 || at/t.step != t.from/t.step {
 		t.end()
 		t.from, t.now = at, what
@@ -123,7 +125,7 @@ func (t *spanTable) add(at calc.Millis, what [4]calc.Range[calc.Bytes]) {
 	t.widen(what)
 }
 
-func (t *spanTable) widen(what [4]calc.Range[calc.Bytes]) {
+func (t *spanTable) widen(what [4]sim.Range[units.Bytes]) {
 	for i := range what {
 		t.now[i].Low, t.now[i].High = min(t.now[i].Low, what[i].Low), max(t.now[i].High, what[i].High)
 	}

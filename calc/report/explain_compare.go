@@ -3,10 +3,12 @@ package report
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Comparison lists the differences between a baseline answer and a changed one.
@@ -44,57 +46,57 @@ type FigureChange struct {
 type comparedFigure struct {
 	id, label string
 	of        quantity
-	value     func(*calc.Answer) (int64, bool)
+	value     func(*core.Answer) (int64, bool)
 }
 
 // comparedFigures returns the rows of a comparison. The peak comes first.
 func comparedFigures() []comparedFigure {
-	steady := func(pick func(calc.Range[calc.Bytes]) calc.Bytes) func(*calc.Answer) (int64, bool) {
-		return func(a *calc.Answer) (int64, bool) {
+	steady := func(pick func(sim.Range[units.Bytes]) units.Bytes) func(*core.Answer) (int64, bool) {
+		return func(a *core.Answer) (int64, bool) {
 			band, ok := a.Timeline.Band()
 			return int64(pick(band.Allocated)), ok
 		}
 	}
 	return []comparedFigure{
-		{"peak", "Peak disk usage per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(outcome.ReplicaPeak(a)), true }},
-		{"peak_log", "Peak log size per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Peak().Log.Bytes), true }},
-		{"peak_apparent", "Apparent size per partition", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Peak().Apparent.Bytes), true }},
-		{"steady_low", "Steady-state minimum", ofBytes, steady(func(r calc.Range[calc.Bytes]) calc.Bytes { return r.Low })},
-		{"steady_high", "Steady-state maximum", ofBytes, steady(func(r calc.Range[calc.Bytes]) calc.Bytes { return r.High })},
-		{"worst_case", "Worst case per partition", ofBytes, func(a *calc.Answer) (int64, bool) {
+		{"peak", "Peak disk usage per partition", ofBytes, func(a *core.Answer) (int64, bool) { return int64(outcome.ReplicaPeak(a)), true }},
+		{"peak_log", "Peak log size per partition", ofBytes, func(a *core.Answer) (int64, bool) { return int64(a.Timeline.Peak().Log.Bytes), true }},
+		{"peak_apparent", "Apparent size per partition", ofBytes, func(a *core.Answer) (int64, bool) { return int64(a.Timeline.Peak().Apparent.Bytes), true }},
+		{"steady_low", "Steady-state minimum", ofBytes, steady(func(r sim.Range[units.Bytes]) units.Bytes { return r.Low })},
+		{"steady_high", "Steady-state maximum", ofBytes, steady(func(r sim.Range[units.Bytes]) units.Bytes { return r.High })},
+		{"worst_case", "Worst case per partition", ofBytes, func(a *core.Answer) (int64, bool) {
 			worst, ok := WorstCase(a)
 			return int64(worst), ok
 		}},
-		{"topic", "Total for all replicas", ofBytes, func(a *calc.Answer) (int64, bool) { return int64(TopicPeak(a)), true }},
-		{"fullest_broker", "Fullest broker", ofBytes, func(a *calc.Answer) (int64, bool) {
+		{"topic", "Total for all replicas", ofBytes, func(a *core.Answer) (int64, bool) { return int64(TopicPeak(a)), true }},
+		{"fullest_broker", "Fullest broker", ofBytes, func(a *core.Answer) (int64, bool) {
 			if _, given := a.Scenario.Brokers(); !given && a.Disk == nil {
 				return 0, false
 			}
 			return int64(BrokerPeak(a)), true
 		}},
-		{idDiskFullAfter, "Disk full after", ofMillis, func(a *calc.Answer) (int64, bool) {
+		{idDiskFullAfter, "Disk full after", ofMillis, func(a *core.Answer) (int64, bool) {
 			if a.Disk == nil {
 				return 0, false
 			}
-			return int64(a.Disk.Full.At), a.Disk.Full.At != calc.Never
+			return int64(a.Disk.Full.At), a.Disk.Full.At != units.Never
 		}},
-		{"remote", "Remote storage per partition", ofBytes, func(a *calc.Answer) (int64, bool) {
+		{"remote", "Remote storage per partition", ofBytes, func(a *core.Answer) (int64, bool) {
 			_, tiered := a.Scenario.Remote()
 			return int64(max(a.Timeline.Peak().Remote.Bytes, outcome.Placed(a).LargestRemote)), tiered
 		}},
-		{idOldestRecord, "Maximum record age", ofMillis, func(a *calc.Answer) (int64, bool) {
+		{idOldestRecord, "Maximum record age", ofMillis, func(a *core.Answer) (int64, bool) {
 			age := a.Timeline.Ages().Readable
 			return int64(age.High), !age.Empty()
 		}},
-		{"bytes_per_record", "Bytes per record on disk", ofThings, func(a *calc.Answer) (int64, bool) { return (a.Scenario.Batch().MilliBytesPerRecord + 500) / 1000, true }},
-		{"cleanings", "Cleanings per partition", ofThings, func(a *calc.Answer) (int64, bool) {
+		{"bytes_per_record", "Bytes per record on disk", ofThings, func(a *core.Answer) (int64, bool) { return (a.Scenario.Batch().MilliBytesPerRecord + 500) / 1000, true }},
+		{"cleanings", "Cleanings per partition", ofThings, func(a *core.Answer) (int64, bool) {
 			_, compacted := a.Scenario.Compaction()
 			return a.Timeline.Counts().Cleanings, compacted
 		}},
-		{idSegments, "Segments per partition", ofThings, func(a *calc.Answer) (int64, bool) { return a.Timeline.Counts().Segments, true }},
-		{"open_files", "Open files per partition", ofThings, func(a *calc.Answer) (int64, bool) { return a.Timeline.Counts().OpenFiles, true }},
-		{"memory_maps", "Memory maps per partition", ofThings, func(a *calc.Answer) (int64, bool) { return a.Timeline.Counts().MemoryMaps, true }},
-		{"horizon", "Simulated time", ofMillis, func(a *calc.Answer) (int64, bool) { return int64(a.Timeline.Until()), true }},
+		{idSegments, "Segments per partition", ofThings, func(a *core.Answer) (int64, bool) { return a.Timeline.Counts().Segments, true }},
+		{"open_files", "Open files per partition", ofThings, func(a *core.Answer) (int64, bool) { return a.Timeline.Counts().OpenFiles, true }},
+		{"memory_maps", "Memory maps per partition", ofThings, func(a *core.Answer) (int64, bool) { return a.Timeline.Counts().MemoryMaps, true }},
+		{"horizon", "Simulated time", ofMillis, func(a *core.Answer) (int64, bool) { return int64(a.Timeline.Until()), true }},
 	}
 }
 
@@ -105,7 +107,7 @@ const (
 )
 
 // Compare returns the differences between two answers. Sizes have the units of the changed answer's disk.
-func Compare(baseline, changed *calc.Answer) Comparison {
+func Compare(baseline, changed *core.Answer) Comparison {
 	var c Comparison
 	for _, s := range outcome.ChangedSettings(baseline, changed) {
 		c.Settings = append(c.Settings, SettingChange(s))
@@ -129,17 +131,17 @@ func without(findings, others []Finding) []Finding {
 	})
 }
 
-func (f comparedFigure) compare(baseline, changed *calc.Answer) FigureChange {
+func (f comparedFigure) compare(baseline, changed *core.Answer) FigureChange {
 	text := func(n int64) string {
 		switch f.of {
 		case ofBytes:
-			return sizeText(changed, calc.Bytes(n))
+			return sizeText(changed, units.Bytes(n))
 		case ofMillis:
-			return format.NoBreak(format.Duration(calc.Millis(n)))
+			return format.NoBreak(format.Duration(units.Millis(n)))
 		}
 		return Number(n)
 	}
-	read := func(a *calc.Answer) (*int64, string) {
+	read := func(a *core.Answer) (*int64, string) {
 		if n, ok := f.value(a); f.id == idDiskFullAfter && a.Disk != nil && outcome.IsExample(a) {
 			if !ok {
 				return nil, "unknown" //text:yes

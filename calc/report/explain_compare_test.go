@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestCompare(t *testing.T) {
@@ -69,13 +69,13 @@ func TestChartCompared(t *testing.T) {
 		require.True(t, ok)
 		return c
 	}
-	c := compare(Window{10 * calc.Day, 10*calc.Day + calc.Hour})
+	c := compare(Window{10 * units.Day, 10*units.Day + units.Hour})
 	for _, p := range []Plot{c.Overview, c.Detail} {
 		assert.NotEmpty(t, p.Baseline)
-		assert.Greater(t, p.scale.high, 593*calc.GiB, "the axis covers the baseline")
-		assert.Less(t, p.scale.low, 85*calc.GiB)
+		assert.Greater(t, p.scale.high, 593*units.GiB, "the axis covers the baseline")
+		assert.Less(t, p.scale.low, 85*units.GiB)
 	}
-	assert.Empty(t, compare(Window{20 * calc.Day, 21 * calc.Day}).Detail.Baseline, "after the baseline's horizon")
+	assert.Empty(t, compare(Window{20 * units.Day, 21 * units.Day}).Detail.Baseline, "after the baseline's horizon")
 	assert.Empty(t, drawn(a, c.Window).Overview.Baseline)
 }
 

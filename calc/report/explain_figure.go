@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Receipt is the breakdown of a figure. Its lines add up to the total exactly.
@@ -17,7 +19,7 @@ type Receipt struct {
 	Total ReceiptLine
 	Notes []Words // remarks; without lines, the reason why there is no breakdown
 	of    quantity
-	at    calc.Millis // the time whose configuration the lines refer to
+	at    units.Millis // the time whose configuration the lines refer to
 }
 
 // ReceiptLine is one term of a breakdown, or a factor that multiplies the lines above it.
@@ -58,7 +60,7 @@ const (
 )
 
 // ReceiptOf returns the breakdown of a figure, named by one of the Of constants.
-func ReceiptOf(a *calc.Answer, of string) (r Receipt) {
+func ReceiptOf(a *core.Answer, of string) (r Receipt) {
 	switch of {
 	case OfPeak:
 		r = peakReceipt(a)
@@ -89,7 +91,7 @@ func ReceiptOf(a *calc.Answer, of string) (r Receipt) {
 
 // valueOf formats the value of a retention setting, and returns "" for any other key. Roll and index settings
 // are left out because the segments on disk may have been written under several values.
-func valueOf(c *calc.LogConfig, key string) string {
+func valueOf(c *sim.LogConfig, key string) string {
 	switch key {
 	case "retention.ms":
 		return c.RetentionMs.Text()
@@ -143,7 +145,7 @@ func (q quantity) text(n int64) string {
 		return Number(n)
 	}
 	// A time may break between its parts, not before a unit.
-	parts := strings.Split(clock(calc.Millis(n), 1, true), space)
+	parts := strings.Split(clock(units.Millis(n), 1, true), space)
 	for i := 1; i < len(parts); i += 2 {
 		parts[i/2] = parts[i-1] + space + parts[i]
 	}
@@ -151,8 +153,8 @@ func (q quantity) text(n int64) string {
 }
 
 // sizes formats the parts in thousandths of the total's unit, rounded so that they add up.
-func (r *Receipt) sizes(units format.Units) {
-	unit := units.UnitFor(calc.Bytes(r.Total.Value))
+func (r *Receipt) sizes(sizeUnits format.Units) {
+	unit := sizeUnits.UnitFor(units.Bytes(r.Total.Value))
 	r.Unit = unit.Name
 	if unit.Size == 1 {
 		for i := range r.Lines {
@@ -185,12 +187,12 @@ func (r *Receipt) sizes(units format.Units) {
 // Exactly returns the total in bytes, or "" if the breakdown is not of a size.
 func (r *Receipt) Exactly() string {
 	if r.of == ofBytes {
-		return calc.Bytes(r.Total.Value).Exact()
+		return units.Bytes(r.Total.Value).Exact()
 	}
 	return ""
 }
 
-func peakReceipt(a *calc.Answer) (r Receipt) {
+func peakReceipt(a *core.Answer) (r Receipt) {
 	at, u := AtPeak(a.Timeline)
 	r = diskReceipt(a, at, u)
 	r.Title, r.Total.What = "Peak disk usage per partition", "Peak, at "+Clock(at, 1)
@@ -199,7 +201,7 @@ func peakReceipt(a *calc.Answer) (r Receipt) {
 }
 
 // bandReceipt breaks down the minimum or maximum of the steady state.
-func bandReceipt(a *calc.Answer, most bool) (r Receipt) {
+func bandReceipt(a *core.Answer, most bool) (r Receipt) {
 	band, ok := a.Timeline.Band()
 	if !ok {
 		r.Title = "No steady state"
@@ -216,7 +218,7 @@ func bandReceipt(a *calc.Answer, most bool) (r Receipt) {
 }
 
 // diskReceipt breaks down the disk usage at a point in time, as du reports it.
-func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
+func diskReceipt(a *core.Answer, at units.Millis, u sim.Usage) (r Receipt) {
 	s := sampleOf(at, u)
 	r.Total.Value = int64(s.total())
 	overhead := func() {
@@ -243,9 +245,9 @@ func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
 	case outcome.IsSizeReason(last.reason) && local.Bytes >= 0 && last.log >= local.Bytes:
 		r.add("Retention size", "", local.BytesKey, ruleBySize, int64(local.Bytes))
 		r.add("Partial segment above the limit", "Kafka deletes only whole segments of", "segment.bytes", ruleDeletable, int64(last.log-local.Bytes))
-		r.add("Written since the last deletion", "in the "+Span(at-last.at)+" since "+Clock(last.at, calc.Second)+until, key, rule, int64(since))
+		r.add("Written since the last deletion", "in the "+Span(at-last.at)+" since "+Clock(last.at, units.Second)+until, key, rule, int64(since))
 	default:
-		r.add(left, "at "+Clock(last.at, calc.Second)+"; whole segments within", outcome.KeyOf(last.reason), ruleOf(last.reason), int64(last.log))
+		r.add(left, "at "+Clock(last.at, units.Second)+"; whole segments within", outcome.KeyOf(last.reason), ruleOf(last.reason), int64(last.log))
 		r.add(came, "in "+Span(at-last.at)+until, key, rule, int64(since))
 	}
 	if n := u.OpenFiles - u.Segments; s.wait > 0 {
@@ -256,7 +258,7 @@ func diskReceipt(a *calc.Answer, at calc.Millis, u calc.Usage) (r Receipt) {
 }
 
 // short adds the rule-of-thumb formula and the reasons why the simulation differs from it.
-func (r *Receipt) short(a *calc.Answer) {
+func (r *Receipt) short(a *core.Answer) {
 	f := a.Short
 	if !f.OK {
 		return
@@ -272,7 +274,7 @@ func (r *Receipt) short(a *calc.Answer) {
 }
 
 // estimateDiffers explains why the simulated peak differs from the rule-of-thumb formula.
-func estimateDiffers(f calc.ShortFormula) string {
+func estimateDiffers(f core.ShortFormula) string {
 	text := "The simulated peak differs by more than 10" + space + "%."
 	for _, why := range f.Why {
 		text += " " + format.Sentence(why)
@@ -281,7 +283,7 @@ func estimateDiffers(f calc.ShortFormula) string {
 }
 
 // allReceipt breaks down the peak of all partitions and replicas.
-func allReceipt(a *calc.Answer) (r Receipt) {
+func allReceipt(a *core.Answer) (r Receipt) {
 	r.Title = "All partitions and replicas"
 	peak := outcome.ReplicaPeak(a)
 	p, n := a.Scenario.Partitions(), a.Scenario.ReplicationFactor()
@@ -303,17 +305,17 @@ func allReceipt(a *calc.Answer) (r Receipt) {
 }
 
 // AtPeak returns the time of peak disk usage and the usage at that time.
-func AtPeak(t *calc.Timeline) (calc.Millis, calc.Usage) {
+func AtPeak(t *sim.Timeline) (units.Millis, sim.Usage) {
 	return t.Peak().Allocated.At, t.AtPeak()
 }
 
 // usageAt returns the usage within millisecond at whose allocated size equals bytes.
-func usageAt(t *calc.Timeline, at calc.Millis, bytes calc.Bytes) calc.Usage {
-	return stateAt(t, at, func(u *calc.Usage) bool { return u.Allocated == bytes }).Usage()
+func usageAt(t *sim.Timeline, at units.Millis, bytes units.Bytes) sim.Usage {
+	return stateAt(t, at, func(u *sim.Usage) bool { return u.Allocated == bytes }).Usage()
 }
 
 // stateAt returns the state within millisecond at that satisfies holds, or else the state at its end.
-func stateAt(t *calc.Timeline, at calc.Millis, holds func(*calc.Usage) bool) *calc.Simulation {
+func stateAt(t *sim.Timeline, at units.Millis, holds func(*sim.Usage) bool) *sim.Simulation {
 	sim := t.At(at)
 	if u := sim.Usage(); holds(&u) {
 		return sim
@@ -334,15 +336,15 @@ func stateAt(t *calc.Timeline, at calc.Millis, holds func(*calc.Usage) bool) *ca
 
 // check records a deletion: its time, its reason and the log size that remained.
 type check struct {
-	at     calc.Millis
-	reason calc.Reason
-	log    calc.Bytes
+	at     units.Millis
+	reason sim.Reason
+	log    units.Bytes
 }
 
 // lastCheck returns the last deletion at or before a time.
-func lastCheck(a *calc.Answer, at calc.Millis) (last check, ok bool) {
+func lastCheck(a *core.Answer, at units.Millis) (last check, ok bool) {
 	t := a.Timeline
-	if first := t.Counts().FirstDeletion; first == calc.Never || first > at {
+	if first := t.Counts().FirstDeletion; first == units.Never || first > at {
 		return last, false
 	}
 	// Search backwards, in growing steps, for the time at which the oldest segment last changed.
@@ -371,14 +373,14 @@ func lastCheck(a *calc.Answer, at calc.Millis) (last check, ok bool) {
 }
 
 // lastDeletion simulates one millisecond and returns its last deletion.
-func lastDeletion(sim *calc.Simulation, at calc.Millis) (last check, ok bool) {
+func lastDeletion(simulation *sim.Simulation, at units.Millis) (last check, ok bool) {
 	for {
-		if next, more := sim.Next(); !more || next > at {
+		if next, more := simulation.Next(); !more || next > at {
 			return last, ok
 		}
-		for _, e := range sim.StepBefore(at+1, true) {
-			if e.Kind == calc.Delete {
-				last, ok = check{e.At, e.Reason, sim.Usage().Log}, true
+		for _, e := range simulation.StepBefore(at+1, true) {
+			if e.Kind == sim.Delete {
+				last, ok = check{e.At, e.Reason, simulation.Usage().Log}, true
 			}
 		}
 	}

@@ -1,9 +1,11 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ageReceipt breaks down the minimum or maximum age of the oldest readable record.
@@ -12,7 +14,7 @@ import (
 // age of the next segment's first record just after. Time retention deletes a segment at the first check at
 // which its newest record is older than retention.ms. Size retention deletes it at the first check after
 // retention.bytes were written behind it.
-func ageReceipt(a *calc.Answer, most bool) (r Receipt) {
+func ageReceipt(a *core.Answer, most bool) (r Receipt) {
 	t := a.Timeline
 	ages := t.Ages()
 	r.of = ofMillis
@@ -46,7 +48,7 @@ func ageReceipt(a *calc.Answer, most bool) (r Receipt) {
 	return r
 }
 
-func whyEmpty(t *calc.Timeline, at calc.Millis) string {
+func whyEmpty(t *sim.Timeline, at units.Millis) string {
 	if t.Counts().Deletions == 0 {
 		return "no records have been written yet"
 	}
@@ -56,27 +58,27 @@ func whyEmpty(t *calc.Timeline, at calc.Millis) string {
 // ageSearch finds the segment and the deletion that determine a record's age.
 type ageSearch struct {
 	r         *Receipt
-	t         *calc.Timeline
+	t         *sim.Timeline
 	sizes     format.Sizes
-	at, first calc.Millis
-	gone      calc.Life // the segment that is deleted at that time
-	next      calc.Life // the following segment
-	last      bool      // there is no following segment
-	reason    calc.Reason
-	config    calc.LogConfig
+	at, first units.Millis
+	gone      sim.Life // the segment that is deleted at that time
+	next      sim.Life // the following segment
+	last      bool     // there is no following segment
+	reason    sim.Reason
+	config    sim.LogConfig
 	why       string // the reason why there is no breakdown
 }
 
 // find locates the deleted segment: the record's own, or the one before it.
 func (o *ageSearch) find(most bool) bool {
-	sim := o.t.At(o.at - 1)
-	var live []calc.Life
-	for _, l := range sim.Lives() {
+	simulation := o.t.At(o.at - 1)
+	var live []sim.Life
+	for _, l := range simulation.Lives() {
 		if !l.Deleted {
 			live = append(live, l)
 		}
 	}
-	o.config = sim.Config()
+	o.config = simulation.Config()
 	i := 0
 	for i < len(live) && live[i].First != o.first {
 		i++
@@ -93,7 +95,7 @@ func (o *ageSearch) find(most bool) bool {
 		o.next = live[i+1]
 	}
 	for e := range o.t.Events(o.at, o.at) {
-		if e.Kind == calc.Delete && e.Base == o.gone.Base {
+		if e.Kind == sim.Delete && e.Base == o.gone.Base {
 			o.reason = e.Reason
 		}
 	}
@@ -109,7 +111,7 @@ func (o *ageSearch) explain(most bool) bool {
 	switch {
 	case outcome.KeyOf(o.reason) == "retention.ms" && c.RetentionMs >= 0:
 		o.byTime(most, c.RetentionMs)
-	case o.reason == calc.BySize && c.RetentionBytes >= 0:
+	case o.reason == sim.BySize && c.RetentionBytes >= 0:
 		o.bySize(c.RetentionBytes)
 	default:
 		o.why = "the deletion reason is " + string(o.reason)
@@ -118,11 +120,11 @@ func (o *ageSearch) explain(most bool) bool {
 	return true
 }
 
-func (o *ageSearch) byTime(most bool, limit calc.Millis) {
+func (o *ageSearch) byTime(most bool, limit units.Millis) {
 	newest := o.gone.Newest
 	check := int64(o.at - newest - limit)
 	if most {
-		by, note := calc.Reason(""), "from the first to the newest record of the active segment"
+		by, note := sim.Reason(""), "from the first to the newest record of the active segment"
 		if !o.last {
 			by, note = o.rolledBy(), "from its first to its newest record; rolled by"
 		}
@@ -136,27 +138,27 @@ func (o *ageSearch) byTime(most bool, limit calc.Millis) {
 }
 
 // rolledBy returns the reason why the deleted segment rolled.
-func (o *ageSearch) rolledBy() (by calc.Reason) {
-	if o.next.First == calc.Never {
+func (o *ageSearch) rolledBy() (by sim.Reason) {
+	if o.next.First == units.Never {
 		return ""
 	}
 	for e := range o.t.Events(o.next.First, o.next.First) {
-		if e.Kind == calc.Roll && e.Base == o.next.Base {
+		if e.Kind == sim.Roll && e.Base == o.next.Base {
 			by = e.Reason
 		}
 	}
 	return by
 }
 
-func (o *ageSearch) bySize(limit calc.Bytes) {
+func (o *ageSearch) bySize(limit units.Bytes) {
 	full := o.filled(limit)
 	o.r.add("Time until newer segments reach "+settingText(o.sizes, limit), "the older segment can then be deleted by", "retention.bytes", ruleBySize, int64(full-o.first))
 	o.r.add("Wait for the next retention check", "checks run every", outcome.CheckKey, ruleCheck, int64(o.at-full))
 }
 
 // filled returns the time at which the segments after the deleted one reached limit.
-func (o *ageSearch) filled(limit calc.Bytes) calc.Millis {
-	behind := func(sim *calc.Simulation) (sum calc.Bytes) {
+func (o *ageSearch) filled(limit units.Bytes) units.Millis {
+	behind := func(sim *sim.Simulation) (sum units.Bytes) {
 		for _, l := range sim.Lives() {
 			if !l.Deleted && l.Base > o.gone.Base {
 				sum += l.Bytes
@@ -165,7 +167,7 @@ func (o *ageSearch) filled(limit calc.Bytes) calc.Millis {
 		return sum
 	}
 	// The limit was not reached at the previous check, or the segment would have been deleted then.
-	low, high := max(o.first, o.at-2*calc.Hour), o.at
+	low, high := max(o.first, o.at-2*units.Hour), o.at
 	from := o.t.At(low)
 	if behind(from) >= limit {
 		low = o.first

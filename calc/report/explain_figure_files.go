@@ -1,21 +1,23 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // filesReceipt breaks down the maximum number of segments, open files or memory maps of one replica.
-func filesReceipt(a *calc.Answer, of string) (r Receipt) {
+func filesReceipt(a *core.Answer, of string) (r Receipt) {
 	t := a.Timeline
 	counts := t.Counts()
 	r.of = ofThings
 	if of == OfSegments {
 		at := counts.SegmentsAt
-		u := stateAt(t, at, func(u *calc.Usage) bool { return u.Segments == counts.Segments }).Usage()
+		u := stateAt(t, at, func(u *sim.Usage) bool { return u.Segments == counts.Segments }).Usage()
 		r.Title = "Segments per replica"
 		if closed := u.Segments - 1; closed > 0 {
-			by := calc.Reason(MainReason(counts.RollsBy))
+			by := sim.Reason(MainReason(counts.RollsBy))
 			r.add("Closed segments", sizeText(a, u.Log)+" of records in total; rolled by", outcome.KeyOf(by), ruleRoll, closed)
 		}
 		r.add("Active segment", "every log has exactly one", "", ruleOpen, 1)
@@ -38,13 +40,13 @@ func filesReceipt(a *calc.Answer, of string) (r Receipt) {
 
 // indexReceipt breaks down the space that is not record data at the peak: indexes, snapshots and block
 // rounding.
-func indexReceipt(a *calc.Answer) (r Receipt) {
+func indexReceipt(a *core.Answer) (r Receipt) {
 	t := a.Timeline
 	peak := t.Peak().Allocated
-	sim := stateAt(t, peak.At, func(u *calc.Usage) bool { return u.Allocated == peak.Bytes })
-	u, p := sim.Usage(), sim.Parts()
+	simulation := stateAt(t, peak.At, func(u *sim.Usage) bool { return u.Allocated == peak.Bytes })
+	u, p := simulation.Usage(), simulation.Parts()
 	r.Title = "Indexes, snapshots and block rounding at the peak"
-	entries := func(p *calc.Part, each string) string {
+	entries := func(p *sim.Part, each string) string {
 		return Number(p.Entries) + " entries of " + each + " in " + count(p.Files, "file", "files") + "; at most one entry per"
 	}
 	r.add("Offset indexes of closed segments", entries(&p.Index, "8"+space+"B"), "index.interval.bytes", ruleOffsets, int64(p.Index.Allocated))
@@ -60,10 +62,10 @@ func indexReceipt(a *calc.Answer) (r Receipt) {
 }
 
 // lengthReceipt breaks down the peak apparent size, which is the sum of all file lengths.
-func lengthReceipt(a *calc.Answer) (r Receipt) {
+func lengthReceipt(a *core.Answer) (r Receipt) {
 	t := a.Timeline
 	peak := t.Peak().Apparent
-	sim := stateAt(t, peak.At, func(u *calc.Usage) bool { return u.Apparent == peak.Bytes })
+	sim := stateAt(t, peak.At, func(u *sim.Usage) bool { return u.Apparent == peak.Bytes })
 	u, p := sim.Usage(), sim.Parts()
 	r.Title = "Apparent size per partition (ls, du --apparent-size)"
 	r.add("Records", "live segments, as reported by kafka-log-dirs", "", ruleAppend, int64(u.Log))
@@ -79,10 +81,10 @@ func lengthReceipt(a *calc.Answer) (r Receipt) {
 }
 
 // mostOpenFiles returns the time and the usage at which the number of open files is highest.
-func mostOpenFiles(t *calc.Timeline) (calc.Millis, calc.Usage) {
+func mostOpenFiles(t *sim.Timeline) (units.Millis, sim.Usage) {
 	counts := t.Counts()
 	at := counts.OpenFilesAt
-	sim := stateAt(t, at, func(u *calc.Usage) bool { return u.OpenFiles == counts.OpenFiles })
+	sim := stateAt(t, at, func(u *sim.Usage) bool { return u.OpenFiles == counts.OpenFiles })
 	// A cleaning opens files some time after the last roll.
 	for sim.Usage().OpenFiles < counts.OpenFiles {
 		if _, more := sim.Next(); !more {

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -20,7 +20,7 @@ import (
 )
 
 // simulated simulates settings that are separated by spaces. Scheduled changes follow a vertical bar.
-func simulated(t *testing.T, scenario string) *calc.Answer {
+func simulated(t *testing.T, scenario string) *core.Answer {
 	t.Helper()
 	plain, steps, scheduled := strings.Cut(scenario, "|")
 	settings := strings.Fields(plain)
@@ -233,7 +233,7 @@ func TestRemediesKeepTheirPromises(t *testing.T) {
 		{"", "disk=1GiB", "disk=100GB", "disk=5GiB disk.sparse.files=false"},
 		{"horizon=1h", "horizon=3d", "horizon=3d"},
 	}
-	inputs := rapid.Custom(func(t *rapid.T) (in calc.Input) {
+	inputs := rapid.Custom(func(t *rapid.T) (in core.Input) {
 		for _, alternatives := range choices {
 			for setting := range strings.FieldsSeq(rapid.SampledFrom(alternatives).Draw(t, "setting")) {
 				key, value, _ := strings.Cut(setting, "=")
@@ -242,19 +242,19 @@ func TestRemediesKeepTheirPromises(t *testing.T) {
 		}
 		require.NoError(t, in.Set("steps", rapid.SampledFrom([]string{"", "", "", "20min retention.ms=1h", "30min restart 10min"}).Draw(t, "steps")))
 		return in
-	}).Filter(func(in calc.Input) bool {
-		_, err := calc.NewScenario(in)
+	}).Filter(func(in core.Input) bool {
+		_, err := core.NewScenario(in)
 		return err == nil
 	})
 	testseed.CheckFew(t, 3, func(t *rapid.T) {
-		s, _ := calc.NewScenario(inputs.Draw(t, "input"))
-		a := calc.Run(s)
+		s, _ := core.NewScenario(inputs.Draw(t, "input"))
+		a := core.Run(s)
 		checkFindings(t, &a, Findings(&a))
 	})
 }
 
 // checkFindings checks the text and links of findings, and simulates each remedy independently.
-func checkFindings(t require.TestingT, a *calc.Answer, findings []Finding) {
+func checkFindings(t require.TestingT, a *core.Answer, findings []Finding) {
 	detected := fit.OfAnswer(a, outcome.RunToEnd).Why().Findings()
 	for i, f := range findings {
 		require.NotEmpty(t, f.Links, f.ID)
@@ -273,14 +273,14 @@ func checkFindings(t require.TestingT, a *calc.Answer, findings []Finding) {
 	}
 }
 
-func checkRemedy(t require.TestingT, a *calc.Answer, before []Finding, f Finding, r Remedy) {
+func checkRemedy(t require.TestingT, a *core.Answer, before []Finding, f Finding, r Remedy) {
 	name, in := f.ID+": "+settingsText(r.Settings), a.Scenario.Input()
 	for _, fix := range r.Settings {
 		require.NoError(t, in.Set(fix.Key, fix.Value), name)
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(t, err, name)
-	fixed := calc.Run(s)
+	fixed := core.Run(s)
 	assert.Equal(t, fixed.Timeline.Peak().Allocated.Bytes, r.Peak, name)
 
 	sizesUnknown := f.ID == "cleaner-disabled" && outcome.KeysAssumed(&fixed)
@@ -310,31 +310,31 @@ func TestVerificationIsBoundedAndCanBeCanceled(t *testing.T) {
 		assert.Empty(t, f.Remedies, f.ID)
 	}
 	runs := 0
-	verified, ok := VerifyFixes(a, detected, func(s calc.Scenario) (calc.Answer, bool) {
+	verified, ok := VerifyFixes(a, detected, func(s core.Scenario) (core.Answer, bool) {
 		runs++
-		return calc.Run(s), true
+		return core.Run(s), true
 	})
 	require.True(t, ok)
 	assert.Equal(t, Findings(a), verified)
 	assert.LessOrEqual(t, runs, remedy.MaxTrials*len(detected))
 
 	runs = 0
-	_, ok = VerifyFixes(a, detected, func(calc.Scenario) (calc.Answer, bool) {
+	_, ok = VerifyFixes(a, detected, func(core.Scenario) (core.Answer, bool) {
 		runs++
-		return calc.Answer{}, false
+		return core.Answer{}, false
 	})
 	assert.False(t, ok)
 	assert.Equal(t, 1, runs)
 }
 
 func BenchmarkFindings(b *testing.B) {
-	var in calc.Input
+	var in core.Input
 	for key, value := range map[string]string{"retention.bytes": "8GiB", "disk": "10GiB", "produce": "5MB/s"} {
 		require.NoError(b, in.Set(key, value))
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(b, err)
-	a := calc.Run(s)
+	a := core.Run(s)
 	b.Run("detect", func(b *testing.B) {
 		for b.Loop() {
 			DetectFindings(&a)

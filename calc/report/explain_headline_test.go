@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 )
@@ -52,4 +52,4 @@ func TestFullestBrokerWithSkew(t *testing.T) {
 }
 
 // sentenceOf returns the headline of a simulation, and its cause.
-func sentenceOf(a *calc.Answer) Words { return summaryOf(fit.OfAnswer(a, outcome.RunToEnd), nil) }
+func sentenceOf(a *core.Answer) Words { return summaryOf(fit.OfAnswer(a, outcome.RunToEnd), nil) }

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestLimitedByNamesTheDecidingSetting(t *testing.T) {
@@ -40,14 +40,14 @@ func TestLimitedByNamesTheDecidingSetting(t *testing.T) {
 
 func TestAutomaticHorizonCoversLocalRetention(t *testing.T) {
 	t.Parallel()
-	for scenario, retained := range map[string]calc.Bytes{
+	for scenario, retained := range map[string]units.Bytes{
 		"retention.ms=-1 local.retention.ms=45d":            388_800_000_000,
 		"retention.ms=-1 local.retention.ms=45d disk=300GB": 388_800_000_000,
 		"retention.ms=-1 local.retention.bytes=500GB":       500_000_000_000,
 		"retention.ms=200y local.retention.ms=60d":          518_400_000_000,
 	} {
 		a := simulated(t, "remote.storage.enable=true produce=100kB/s "+scenario)
-		assert.InDelta(t, int64(retained+calc.GiB), int64(a.Timeline.Peak().Log.Bytes), float64(calc.GiB), scenario)
+		assert.InDelta(t, int64(retained+units.GiB), int64(a.Timeline.Peak().Log.Bytes), float64(units.GiB), scenario)
 		assert.False(t, outcome.KeepsGrowing(a), scenario)
 	}
 }
@@ -76,13 +76,13 @@ func TestSummarySaysWhatAChangeFrees(t *testing.T) {
 
 func TestOldSegmentsOfALongCleaningDoNotAllWait(t *testing.T) {
 	t.Parallel()
-	for scenario, want := range map[string]calc.Bytes{
-		"horizon=30d":                         61 * calc.GiB, // unchanged segments count as one block
-		"horizon=3d":                          61 * calc.GiB,
-		"horizon=3d file.delete.delay.ms=10s": 11 * calc.GiB,
+	for scenario, want := range map[string]units.Bytes{
+		"horizon=30d":                         61 * units.GiB, // unchanged segments count as one block
+		"horizon=3d":                          61 * units.GiB,
+		"horizon=3d file.delete.delay.ms=10s": 11 * units.GiB,
 	} {
 		peak := simulated(t, "cleanup.policy=compact "+scenario).Timeline.AtPeak()
-		assert.InDelta(t, int64(want), int64(peak.AwaitingLog), float64(2*calc.GiB), scenario)
+		assert.InDelta(t, int64(want), int64(peak.AwaitingLog), float64(2*units.GiB), scenario)
 	}
 	small := simulated(t, "cleanup.policy=compact produce=10kB/s").Timeline.AtPeak()
 	assert.InEpsilon(t, int64(small.Log), int64(small.AwaitingLog), 0.2, "a short cleaning leaves a whole second copy")

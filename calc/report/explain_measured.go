@@ -3,29 +3,31 @@ package report
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file explains a measured size: which throughput it implies, whether it is normal, and what it consists of.
 
 // withCopies converts the size of one copy of a topic to that of all its replicas, and formats it.
-func withCopies(a *calc.Answer, s *measured.Size, b calc.Bytes) string {
+func withCopies(a *core.Answer, s *measured.Size, b units.Bytes) string {
 	return sizeText(a, Times(b, s.Replicas))
 }
 
 // startsEmpty reports whether the simulation does not start from the measured size.
-func startsEmpty(a *calc.Answer) bool {
-	start := a.Timeline.At(min(calc.Second, a.Timeline.Until()))
-	return start.Usage().Log < outcome.Placed(a).Measured.Bytes/calc.Bytes(2*a.Scenario.Partitions())
+func startsEmpty(a *core.Answer) bool {
+	start := a.Timeline.At(min(units.Second, a.Timeline.Until()))
+	return start.Usage().Log < outcome.Placed(a).Measured.Bytes/units.Bytes(2*a.Scenario.Partitions())
 }
 
 // writeMeasuredToday writes today's usage if it is above the simulated peak, because the simulation has started empty.
-func writeMeasuredToday(l layout.Writer, a *calc.Answer) {
+func writeMeasuredToday(l layout.Writer, a *core.Answer) {
 	dir, simulated := outcome.Today(a), outcome.Placed(a).Dir.Scaled
 	if outcome.IsExample(a) || dir.Scaled <= simulated+simulated/50 {
 		return
@@ -37,10 +39,10 @@ func writeMeasuredToday(l layout.Writer, a *calc.Answer) {
 
 // agesOf returns the ages of the oldest record. The simulation counts the age of measured data from its own start, so with
 // such data only the maximum holds.
-func agesOf(a *calc.Answer) calc.Ages {
+func agesOf(a *core.Answer) sim.Ages {
 	ages := a.Timeline.Ages()
 	if s := outcome.Placed(a).Measured; s != nil && s.Bytes > 0 && !startsEmpty(a) {
-		for _, r := range []*calc.Range[calc.Millis]{&ages.Readable, &ages.OnDisk, &ages.AtDeletion, &ages.AtRemoval} {
+		for _, r := range []*sim.Range[units.Millis]{&ages.Readable, &ages.OnDisk, &ages.AtDeletion, &ages.AtRemoval} {
 			if !r.Empty() {
 				r.Low = 0
 			}
@@ -50,7 +52,7 @@ func agesOf(a *calc.Answer) calc.Ages {
 }
 
 // writeMeasuredParts writes what a measured size consists of.
-func writeMeasuredParts(l layout.Writer, a *calc.Answer) {
+func writeMeasuredParts(l layout.Writer, a *core.Answer) {
 	s := outcome.Placed(a).Measured
 	if s == nil || s.Retained < 0 {
 		return
@@ -76,16 +78,16 @@ func writeMeasuredParts(l layout.Writer, a *calc.Answer) {
 }
 
 type jsonMeasured struct {
-	Bytes     calc.Bytes          `json:"bytes"`
-	Retained  *calc.Bytes         `json:"within_retention_bytes,omitempty"`
-	Past      *calc.Bytes         `json:"past_retention_bytes,omitempty"`
-	Indexes   calc.Bytes          `json:"index_bytes"`
-	Least     *calc.Bytes         `json:"steady_low_bytes,omitempty"`
-	Most      *calc.Bytes         `json:"steady_high_bytes,omitempty"`
+	Bytes     units.Bytes         `json:"bytes"`
+	Retained  *units.Bytes        `json:"within_retention_bytes,omitempty"`
+	Past      *units.Bytes        `json:"past_retention_bytes,omitempty"`
+	Indexes   units.Bytes         `json:"index_bytes"`
+	Least     *units.Bytes        `json:"steady_low_bytes,omitempty"`
+	Most      *units.Bytes        `json:"steady_high_bytes,omitempty"`
 	Agreement *measured.Agreement `json:"agreement,omitempty"`
 }
 
-func measuredOf(a *calc.Answer) *jsonMeasured {
+func measuredOf(a *core.Answer) *jsonMeasured {
 	s := outcome.Placed(a).Measured
 	if s == nil {
 		return nil

@@ -4,16 +4,17 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Moment describes the log at a point in time: its files, the sizes that tools report, and the next events.
 type Moment struct {
-	At    calc.Millis
+	At    units.Millis
 	Clock string
-	Usage calc.Usage
+	Usage sim.Usage
 	Total string // the total that ls -l prints, in KiB
 	Files []File
 	All   int64 // files in the directory
@@ -53,7 +54,7 @@ type Tool struct {
 
 // Upcoming is a future event.
 type Upcoming struct {
-	At    calc.Millis
+	At    units.Millis
 	In    string // from now
 	State State
 	What  string
@@ -65,7 +66,7 @@ const maxListed = 700
 
 // MomentOf describes the log at a point in time. The window sets the precision of the clock. If all is true,
 // the listing includes every segment, up to a limit.
-func MomentOf(l *Look, w Window, at calc.Millis, all bool) (m Moment) {
+func MomentOf(l *Look, w Window, at units.Millis, all bool) (m Moment) {
 	at = max(0, min(at, l.t.Until()))
 	sim := l.At(at)
 	m.At, m.Usage = at, sim.Usage()
@@ -81,19 +82,19 @@ func MomentOf(l *Look, w Window, at calc.Millis, all bool) (m Moment) {
 }
 
 // clockUnit returns the precision of times shown for a window.
-func clockUnit(w Window) calc.Millis {
+func clockUnit(w Window) units.Millis {
 	switch span := w.To - w.From; {
-	case span <= 10*calc.Second:
+	case span <= 10*units.Second:
 		return 1
-	case span <= 4*calc.Day:
-		return calc.Second
+	case span <= 4*units.Day:
+		return units.Second
 	}
-	return calc.Minute
+	return units.Minute
 }
 
 func (m *Moment) tools(sizes format.Sizes) {
 	u := m.Usage
-	between := func(a, b calc.Bytes) string {
+	between := func(a, b units.Bytes) string {
 		if a >= b {
 			return "+" + space + sizes.Text(a-b)
 		}
@@ -119,18 +120,18 @@ const (
 
 // collectUpcoming gathers the next events, merging those of the same time and kind. It returns when each
 // deleted segment's files are removed.
-func (m *Moment) collectUpcoming(sim *calc.Simulation, until calc.Millis, waiting int, sizes format.Sizes) (removals map[calc.Offset]calc.Millis) {
-	removals = map[calc.Offset]calc.Millis{}
+func (m *Moment) collectUpcoming(simulation *sim.Simulation, until units.Millis, waiting int, sizes format.Sizes) (removals map[units.Offset]units.Millis) {
+	removals = map[units.Offset]units.Millis{}
 	for range maxAhead {
-		next, ok := sim.Next()
+		next, ok := simulation.Next()
 		if !ok || next > until || len(m.Next) > maxUpcoming && waiting <= 0 {
 			break
 		}
-		before := sim.Usage()
-		events := sim.StepBefore(until+1, true)
-		after := sim.Usage()
+		before := simulation.Usage()
+		events := simulation.StepBefore(until+1, true)
+		after := simulation.Usage()
 		for i, e := range events {
-			if e.Kind == calc.Remove {
+			if e.Kind == sim.Remove {
 				if _, seen := removals[e.Base]; !seen { // compaction reuses base offsets
 					removals[e.Base] = e.At
 				}
@@ -155,49 +156,49 @@ func (m *Moment) collectUpcoming(sim *calc.Simulation, until calc.Millis, waitin
 }
 
 // announce adds an event that affects n segments.
-func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage, sizes format.Sizes) {
+func (m *Moment) announce(e sim.Event, n int64, before, after sim.Usage, sizes format.Sizes) {
 	u := Upcoming{At: e.At, In: "in" + space + Span(e.At-m.At)} //text:yes
 	switch e.Kind {
-	case calc.Roll, calc.Replace:
+	case sim.Roll, sim.Replace:
 		u.State, u.Key = Active, outcome.KeyOf(e.Reason)
 		u.What = "The active segment rolls at offset " + Number(int64(e.Base))
-	case calc.Delete:
+	case sim.Delete:
 		u.State, u.Key = Closed, outcome.KeyOf(e.Reason)
 		u.What = fmt.Sprintf("Retention deletes %s (%s)", count(n, "segment", "segments"), sizes.Text(max(before.Log-after.Log, 0)))
-	case calc.Remove:
+	case sim.Remove:
 		u.State, u.Key = Deleted, "file.delete.delay.ms"
 		u.What = fmt.Sprintf("The files of %s are deleted, freeing %s", count(n, "segment", "segments"), sizes.Text(removed(&before, &after)))
-	case calc.Cleaned:
+	case sim.Cleaned:
 		u.State, u.Key = Closed, outcome.KeyOf(e.Reason)
 		u.What = "The log cleaner compacts the log from " + sizes.Text(before.Log) + " to " + sizes.Text(after.Log)
-	case calc.Reject:
+	case sim.Reject:
 		u.What, u.Key = "Kafka rejects a write: "+string(e.Reason), ""
-	case calc.Stop:
+	case sim.Stop:
 		u.What = "The broker stops"
-	case calc.Start:
+	case sim.Start:
 		u.What = "The broker starts"
-	case calc.Copied:
+	case sim.Copied:
 		u.What = "Uploaded to remote storage up to offset " + Number(int64(e.Base))
-	case calc.TopicGone:
+	case sim.TopicGone:
 		u.What = "The topic is deleted"
-	case calc.DirGone:
+	case sim.DirGone:
 		u.What = "The partition directory is deleted"
-	case calc.KafkaFails:
+	case sim.KafkaFails:
 		u.What = "Kafka fails"
-	case calc.CopyStarted:
+	case sim.CopyStarted:
 		u.What = fmt.Sprintf("The upload of %s starts", count(n, "segment", "segments"))
-	case calc.CopyFinished:
+	case sim.CopyFinished:
 		u.What = fmt.Sprintf("The upload of %s finishes", count(n, "segment", "segments"))
-	case calc.RemoteDeleteStarted:
+	case sim.RemoteDeleteStarted:
 		u.What = fmt.Sprintf("The remote deletion of %s starts", count(n, "segment", "segments"))
-		if e.Reason == calc.CopyFails {
+		if e.Reason == sim.CopyFails {
 			u.What = fmt.Sprintf("The upload of %s fails", count(n, "segment", "segments"))
 		}
-	case calc.RemoteDeleteFinished:
+	case sim.RemoteDeleteFinished:
 		u.What = fmt.Sprintf("The remote deletion of %s finishes", count(n, "segment", "segments"))
-	case calc.RemoteDown:
+	case sim.RemoteDown:
 		u.What = "Remote storage becomes unavailable"
-	case calc.RemoteUp:
+	case sim.RemoteUp:
 		u.What = "Remote storage recovers"
 	}
 	m.Next = append(m.Next, u)
@@ -205,12 +206,12 @@ func (m *Moment) announce(e calc.Event, n int64, before, after calc.Usage, sizes
 
 // removed returns the space freed by a step that deleted files. The same step may have marked other segments
 // for deletion.
-func removed(before, after *calc.Usage) calc.Bytes {
+func removed(before, after *sim.Usage) units.Bytes {
 	return max(before.AwaitingAllocated-after.AwaitingAllocated, before.Allocated-after.Allocated, 0)
 }
 
 // directory lists the files in the order of ls. Omitted segments appear as a gap after the first ones.
-func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Millis, first int) {
+func (m *Moment) directory(d sim.Directory, removals map[units.Offset]units.Millis, first int) {
 	m.Total = Number(int64((m.Usage.Allocated - m.Usage.Unlinked + 1023) / 1024))
 	if d.Gone {
 		return
@@ -255,7 +256,7 @@ func (m *Moment) directory(d calc.Directory, removals map[calc.Offset]calc.Milli
 }
 
 // gap adds a line that stands for omitted files.
-func (m *Moment) gap(left calc.Left, of State) {
+func (m *Moment) gap(left sim.Left, of State) {
 	if left.Segments > 0 {
 		m.Files = append(m.Files, File{Gap: left.Segments, State: of})
 		m.All += left.Files
@@ -265,11 +266,11 @@ func (m *Moment) gap(left calc.Left, of State) {
 const leaderEpochs = "leader-epoch-checkpoint"
 
 // list adds the files of a base offset, sorted by name. The note is shown beside the .log file.
-func (m *Moment) list(f calc.Files, suffix string, s State, note string) {
+func (m *Moment) list(f sim.Files, suffix string, s State, note string) {
 	base := fmt.Sprintf("%020d", f.Base)
 	for _, file := range [...]struct {
 		ext   string
-		bytes calc.Bytes
+		bytes units.Bytes
 	}{{".index", f.Index}, {".log", f.Log}, {".snapshot", f.Snapshot}, {".timeindex", f.TimeIndex}, {".txnindex", f.TxnIndex}} {
 		if file.bytes < 0 {
 			continue
@@ -283,7 +284,7 @@ func (m *Moment) list(f calc.Files, suffix string, s State, note string) {
 	}
 }
 
-func (m *Moment) file(name, base string, b calc.Bytes, s State, note string) {
+func (m *Moment) file(name, base string, b units.Bytes, s State, note string) {
 	if b < 0 {
 		return
 	}

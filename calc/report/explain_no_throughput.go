@@ -1,21 +1,22 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file describes an answer without a throughput. Its simulation is only an example, so nothing may predict from it.
 
 // atExample introduces a statement about the example.
-func atExample(a *calc.Answer) string {
+func atExample(a *core.Answer) string {
 	return "At an example throughput of " + format.NoBreak(a.Scenario.TopicRate().Scaled(1, a.Scenario.Partitions()).String()) + " per partition"
 }
 
 // whyNoThroughput returns the sentences that say why an answer is an example.
-func whyNoThroughput(a *calc.Answer) string {
+func whyNoThroughput(a *core.Answer) string {
 	size := outcome.Placed(a).Measured
 	if size == nil {
 		return "No throughput was specified. " + measured.HowToSpecify
@@ -29,12 +30,12 @@ func whyNoThroughput(a *calc.Answer) string {
 }
 
 type jsonSizeLimit struct {
-	Replica calc.Bytes  `json:"replica_bytes"`
-	Dir     *calc.Bytes `json:"fullest_log_dir_bytes,omitempty"`
+	Replica units.Bytes  `json:"replica_bytes"`
+	Dir     *units.Bytes `json:"fullest_log_dir_bytes,omitempty"`
 }
 
 // limitOf returns the size limit of an example, or nil.
-func limitOf(a *calc.Answer) *jsonSizeLimit {
+func limitOf(a *core.Answer) *jsonSizeLimit {
 	l, limited := outcome.SizeLimitOf(a)
 	if !limited || !outcome.IsExample(a) {
 		return nil

@@ -1,65 +1,67 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// Record is the life cycle of one record. Times after the horizon are [calc.Never].
+// Record is the life cycle of one record. Times after the horizon are [units.Never].
 type Record struct {
-	Offset     calc.Offset
-	Appended   calc.Millis
-	Base       calc.Offset // base offset of the record's segment
-	Closed     calc.Millis // when the segment rolls
-	ClosedBy   calc.Reason
-	Past       calc.Millis // when the segment becomes eligible for deletion
-	Deleted    Phased      // when a retention check deletes the segment
-	DeletedBy  calc.Reason
-	Unreadable Phased     // when consumers can no longer read the record
-	Back       Phased     // when the segment's files are deleted
-	Freed      calc.Bytes // disk space freed at Back, including other files deleted at the same time
+	Offset     units.Offset
+	Appended   units.Millis
+	Base       units.Offset // base offset of the record's segment
+	Closed     units.Millis // when the segment rolls
+	ClosedBy   sim.Reason
+	Past       units.Millis // when the segment becomes eligible for deletion
+	Deleted    Phased       // when a retention check deletes the segment
+	DeletedBy  sim.Reason
+	Unreadable Phased      // when consumers can no longer read the record
+	Back       Phased      // when the segment's files are deleted
+	Freed      units.Bytes // disk space freed at Back, including other files deleted at the same time
 }
 
 // Phased is a simulated time with its earliest and latest value for any retention check timing. Operators
 // know how often a broker checks, but not when. Bounds is false if the timing affects more than this one
 // event, so that no range can be given.
 type Phased struct {
-	At          calc.Millis
-	Early, Late calc.Millis
+	At          units.Millis
+	Early, Late units.Millis
 	Bounds      bool
 }
 
 // fixed returns a time that does not depend on retention check timing.
-func fixed(at calc.Millis) Phased { return Phased{at, at, at, true} }
+func fixed(at units.Millis) Phased { return Phased{at, at, at, true} }
 
 // until caps all three times.
-func (p Phased) until(at calc.Millis) Phased {
+func (p Phased) until(at units.Millis) Phased {
 	return Phased{min(p.At, at), min(p.Early, at), min(p.Late, at), p.Bounds}
 }
 
 // later delays all three times.
-func (p Phased) later(by calc.Millis) Phased {
+func (p Phased) later(by units.Millis) Phased {
 	return Phased{later(p.At, by), later(p.Early, by), later(p.Late, by), p.Bounds}
 }
 
 // later adds two times, saturating at Never.
-func later(a, b calc.Millis) calc.Millis { return intmath.Add(a, b) }
+func later(a, b units.Millis) units.Millis { return intmath.Add(a, b) }
 
 // RecordOf traces the record at an offset. yield may be nil; it is called periodically. ok is false if yield
 // returns false or the record is not written within the horizon.
-func RecordOf(a *calc.Answer, look *Look, o calc.Offset, yield func() bool) (r Record, ok bool) {
+func RecordOf(a *core.Answer, look *Look, o units.Offset, yield func() bool) (r Record, ok bool) {
 	t := a.Timeline
-	at, sim, ok := calc.AppendedAt(look.latest(func(s *calc.Simulation) bool { return outcome.LogEnd(s) <= o }), o, t.Until(), yield)
+	at, sim, ok := sim.AppendedAt(look.latest(func(s *sim.Simulation) bool { return outcome.LogEnd(s) <= o }), o, t.Until(), yield)
 	if !ok {
 		return r, false
 	}
-	r = Record{Offset: o, Appended: at, Closed: calc.Never, Past: calc.Never, Deleted: fixed(calc.Never)}
+	r = Record{Offset: o, Appended: at, Closed: units.Never, Past: units.Never, Deleted: fixed(units.Never)}
 	found := false
 	for _, l := range sim.Lives() {
 		if !l.Deleted && l.Base <= o {
 			r.Base, found = l.Base, true
-			if r.Closed = calc.Never; !l.Active {
+			if r.Closed = units.Never; !l.Active {
 				r.Closed = at
 			}
 		}
@@ -74,22 +76,22 @@ func RecordOf(a *calc.Answer, look *Look, o calc.Offset, yield func() bool) (r R
 
 // recordTracker follows a record through the simulation.
 type recordTracker struct {
-	a     *calc.Answer
+	a     *core.Answer
 	look  *Look
 	yield func() bool
-	until calc.Millis
-	topic calc.Millis // when the topic is deleted
+	until units.Millis
+	topic units.Millis // when the topic is deleted
 	r     *Record
-	start calc.Millis // when the log start offset passes the record
-	gone  calc.Millis // when the files are gone
-	base  calc.Offset // of the segment that now contains the record; cleanings merge segments
-	dir   bool        // the files are deleted with the topic's directory
-	delay calc.Millis // file.delete.delay.ms when the segment was deleted
-	ended bool        // yield canceled the search, so the results are incomplete
+	start units.Millis // when the log start offset passes the record
+	gone  units.Millis // when the files are gone
+	base  units.Offset // of the segment that now contains the record; cleanings merge segments
+	dir   bool         // the files are deleted with the topic's directory
+	delay units.Millis // file.delete.delay.ms when the segment was deleted
+	ended bool         // yield canceled the search, so the results are incomplete
 }
 
-func newRecordTracker(a *calc.Answer, look *Look, r *Record, yield func() bool) *recordTracker {
-	p := &recordTracker{a: a, look: look, yield: yield, until: a.Timeline.Until(), topic: calc.Never, r: r, base: r.Base, delay: a.Scenario.Log().FileDeleteDelayMs}
+func newRecordTracker(a *core.Answer, look *Look, r *Record, yield func() bool) *recordTracker {
+	p := &recordTracker{a: a, look: look, yield: yield, until: a.Timeline.Until(), topic: units.Never, r: r, base: r.Base, delay: a.Scenario.Log().FileDeleteDelayMs}
 	if gone, is := a.Scenario.TopicDeleted(); is {
 		p.topic = gone
 	}
@@ -98,7 +100,7 @@ func newRecordTracker(a *calc.Answer, look *Look, r *Record, yield func() bool) 
 
 // each steps the simulation and passes each step's events to a callback until the callback returns false. It
 // returns false if yield cancels.
-func (p *recordTracker) each(sim *calc.Simulation, happens func(before calc.Usage, events []calc.Event) (more bool)) bool {
+func (p *recordTracker) each(sim *sim.Simulation, happens func(before sim.Usage, events []sim.Event) (more bool)) bool {
 	for steps := 1; ; steps++ {
 		next, ok := sim.Next()
 		if !ok || next > p.until {
@@ -115,20 +117,20 @@ func (p *recordTracker) each(sim *calc.Simulation, happens func(before calc.Usag
 }
 
 // close finds when the segment rolls.
-func (p *recordTracker) close(sim *calc.Simulation) bool {
+func (p *recordTracker) close(simulation *sim.Simulation) bool {
 	r := p.r
-	if r.Closed != calc.Never {
+	if r.Closed != units.Never {
 		return true
 	}
-	return p.each(sim.Clone(), func(_ calc.Usage, events []calc.Event) bool {
+	return p.each(simulation.Clone(), func(_ sim.Usage, events []sim.Event) bool {
 		for _, e := range events {
 			switch e.Kind {
-			case calc.Roll, calc.Replace:
+			case sim.Roll, sim.Replace:
 				if e.Base > r.Offset {
 					r.Closed, r.ClosedBy = e.At, e.Reason
 					return false
 				}
-			case calc.TopicGone:
+			case sim.TopicGone:
 				return false
 			}
 		}
@@ -137,37 +139,37 @@ func (p *recordTracker) close(sim *calc.Simulation) bool {
 }
 
 // delete finds when the record cannot be read any more, when its segment is deleted, and when its files are gone.
-func (p *recordTracker) delete(sim *calc.Simulation) bool {
+func (p *recordTracker) delete(simulation *sim.Simulation) bool {
 	r := p.r
-	p.start, p.gone = calc.Never, calc.Never
-	there := func(s *calc.Simulation) bool {
+	p.start, p.gone = units.Never, units.Never
+	there := func(s *sim.Simulation) bool {
 		start, local, end, _ := s.Offsets()
 		return s.Now() < p.topic && end > r.Offset && start <= r.Offset && local <= r.Offset
 	}
-	near := sim.Clone()
-	if s := p.look.latest(func(s *calc.Simulation) bool { return s.Now() <= sim.Now() || there(s) }); s.Now() > sim.Now() {
+	near := simulation.Clone()
+	if s := p.look.latest(func(s *sim.Simulation) bool { return s.Now() <= simulation.Now() || there(s) }); s.Now() > simulation.Now() {
 		near = s
 	}
 	follow := func() {
-		if l, ok := near.SegmentOf(r.Offset); ok && r.Deleted.At == calc.Never {
+		if l, ok := near.SegmentOf(r.Offset); ok && r.Deleted.At == units.Never {
 			p.base = l.Base
 		}
 	}
 	if _, compacted := p.a.Scenario.Compaction(); compacted {
 		follow()
 	}
-	return p.each(near, func(before calc.Usage, events []calc.Event) bool {
+	return p.each(near, func(before sim.Usage, events []sim.Event) bool {
 		for _, e := range events {
 			switch {
-			case e.Kind == calc.Cleaned:
+			case e.Kind == sim.Cleaned:
 				follow()
-			case e.Reason == calc.ByCleaning:
-			case e.Kind == calc.Delete && e.Base == p.base && r.Deleted.At == calc.Never:
+			case e.Reason == sim.ByCleaning:
+			case e.Kind == sim.Delete && e.Base == p.base && r.Deleted.At == units.Never:
 				r.Deleted, r.DeletedBy = fixed(e.At), e.Reason
 				p.delay = near.Config().FileDeleteDelayMs
-			case e.Kind == calc.Remove && e.Base == p.base && r.Deleted.At != calc.Never && p.gone == calc.Never, e.Kind == calc.DirGone:
+			case e.Kind == sim.Remove && e.Base == p.base && r.Deleted.At != units.Never && p.gone == units.Never, e.Kind == sim.DirGone:
 				p.gone = min(p.gone, e.At)
-				if p.dir = e.Kind == calc.DirGone; p.dir {
+				if p.dir = e.Kind == sim.DirGone; p.dir {
 					r.Freed = before.Allocated
 				} else {
 					after := near.Usage()
@@ -178,7 +180,7 @@ func (p *recordTracker) delete(sim *calc.Simulation) bool {
 		if start, _, _, _ := near.Offsets(); start > r.Offset {
 			p.start = min(p.start, near.Now())
 		}
-		return p.gone == calc.Never || p.start == calc.Never && p.topic == calc.Never
+		return p.gone == units.Never || p.start == units.Never && p.topic == units.Never
 	})
 }
 
@@ -186,7 +188,7 @@ func (p *recordTracker) delete(sim *calc.Simulation) bool {
 func (p *recordTracker) bound() bool {
 	r := p.r
 	every := p.a.Scenario.Broker().RetentionCheckInterval
-	if _, compacted := p.a.Scenario.Compaction(); compacted || p.a.Scenario.Log().RemoteStorage || p.a.Timeline.Counts().RollsBy.Of(calc.ByRetention) > 0 {
+	if _, compacted := p.a.Scenario.Compaction(); compacted || p.a.Scenario.Log().RemoteStorage || p.a.Timeline.Counts().RollsBy.Of(sim.ByRetention) > 0 {
 		// The log cleaner has its own schedule, uploads precede deletions, and a check that rolls segments would cut them
 		// at other offsets if it ran at another time.
 		r.Deleted.Bounds = false
@@ -195,7 +197,7 @@ func (p *recordTracker) bound() bool {
 		if !ok {
 			return false
 		}
-		if r.Past = past; past != calc.Never {
+		if r.Past = past; past != units.Never {
 			r.Deleted.Early, r.Deleted.Late = past, p.latest(past, every)
 			r.Deleted.Bounds = p.steady(past, r.Deleted.Late)
 		}
@@ -210,7 +212,7 @@ func (p *recordTracker) bound() bool {
 	}
 	r.Unreadable = r.Deleted
 	if p.a.Scenario.Log().RemoteStorage {
-		r.Unreadable = Phased{calc.Never, calc.Never, calc.Never, false}
+		r.Unreadable = Phased{units.Never, units.Never, units.Never, false}
 	}
 	if p.start < r.Unreadable.At {
 		r.Unreadable = r.Unreadable.until(p.start) // by delete-records, or by remote retention
@@ -221,39 +223,39 @@ func (p *recordTracker) bound() bool {
 
 // latest returns the latest time at which a check deletes a segment that is eligible since past. A restart
 // resets the schedule of checks.
-func (p *recordTracker) latest(past, every calc.Millis) calc.Millis {
+func (p *recordTracker) latest(past, every units.Millis) units.Millis {
 	late := later(past, every-1)
 	for _, step := range p.a.Scenario.Steps() {
-		if restart, ok := step.Do.(calc.Restart); ok && step.At <= late {
+		if restart, ok := step.Do.(sim.Restart); ok && step.At <= late {
 			if up := later(step.At, restart.Down); up > past {
 				late = max(late, later(up, every-1))
 			}
 		}
 	}
-	if at := p.r.Deleted.At; at != calc.Never {
+	if at := p.r.Deleted.At; at != units.Never {
 		late = max(late, at)
 	}
 	return late
 }
 
 // state returns the log just before a time, or an earlier state if the search was canceled.
-func (p *recordTracker) state(at calc.Millis) *calc.Simulation {
-	s := p.look.latest(func(s *calc.Simulation) bool { return s.Now() < at })
+func (p *recordTracker) state(at units.Millis) *sim.Simulation {
+	s := p.look.latest(func(s *sim.Simulation) bool { return s.Now() < at })
 	from := min(s.Now(), at-2) // events of that millisecond may be pending
 	p.ended = p.ended || p.a.Timeline.PlayOn(s, from, at-1, p.yield) < at-1
 	return s
 }
 
 // deletes reports whether a check at the given time would delete the segment.
-func (p *recordTracker) deletes(s *calc.Simulation, at calc.Millis) bool {
+func (p *recordTracker) deletes(s *sim.Simulation, at units.Millis) bool {
 	return s.CheckAt(at) > p.r.Base
 }
 
 // past returns the first time in [first, last] at which a check would delete the segment, or Never. It
 // assumes that an eligible segment stays eligible, and searches backwards from last.
-func (p *recordTracker) past(first, last, every calc.Millis) (at calc.Millis, ok bool) {
+func (p *recordTracker) past(first, last, every units.Millis) (at units.Millis, ok bool) {
 	if first > last || !p.deletes(p.state(last), last) {
-		return calc.Never, true
+		return units.Never, true
 	}
 	back := every
 	low := max(first, last-min(back, last))
@@ -265,14 +267,14 @@ func (p *recordTracker) past(first, last, every calc.Millis) (at calc.Millis, ok
 		last, back = low, later(back, back)
 		low = max(first, last-min(back, last))
 		if s = p.state(low); p.yield != nil && !p.yield() {
-			return calc.Never, false
+			return units.Never, false
 		}
 	}
 	life, _ := s.LifeOf(p.r.Base)
 	expires := later(life.Newest, max(s.Config().RetentionMs, 0))
 	for low+1 < last {
 		if p.yield != nil && !p.yield() {
-			return calc.Never, false
+			return units.Never, false
 		}
 		middle := low + (last-low)/2
 		if low <= expires && expires < last { // usually the answer is the next millisecond, which two tries then confirm
@@ -289,15 +291,15 @@ func (p *recordTracker) past(first, last, every calc.Millis) (at calc.Millis, ok
 
 // changes calls yes for each scheduled change that affects retention checks. more is true for changes that
 // can only delete more.
-func (p *recordTracker) changes(yes func(at calc.Millis, more bool) bool) bool {
+func (p *recordTracker) changes(yes func(at units.Millis, more bool) bool) bool {
 	for _, step := range p.a.Scenario.Steps() {
 		switch do := step.Do.(type) {
-		case calc.Append, calc.CopyEvery, calc.CopiedTo:
-		case calc.Restart:
+		case sim.Append, sim.CopyEvery, sim.CopiedTo:
+		case sim.Restart:
 			if !yes(step.At, false) || !yes(later(step.At, do.Down), false) {
 				return false
 			}
-		case calc.DeleteRecords, calc.DeleteTopic:
+		case sim.DeleteRecords, sim.DeleteTopic:
 			if !yes(step.At, true) {
 				return false
 			}
@@ -312,8 +314,8 @@ func (p *recordTracker) changes(yes func(at calc.Millis, more bool) bool) bool {
 
 // steady reports whether scheduled changes leave the result intact: no check before past deletes the segment,
 // and every later check does.
-func (p *recordTracker) steady(past, late calc.Millis) bool {
-	return p.changes(func(at calc.Millis, more bool) bool {
+func (p *recordTracker) steady(past, late units.Millis) bool {
+	return p.changes(func(at units.Millis, more bool) bool {
 		switch {
 		case at <= p.r.Closed || at > min(late, p.until):
 			return true
@@ -325,6 +327,6 @@ func (p *recordTracker) steady(past, late calc.Millis) bool {
 }
 
 // quiet reports whether no change is scheduled between two times.
-func (p *recordTracker) quiet(from, to calc.Millis) bool {
-	return p.changes(func(at calc.Millis, _ bool) bool { return at < from || at > to })
+func (p *recordTracker) quiet(from, to units.Millis) bool {
+	return p.changes(func(at units.Millis, _ bool) bool { return at < from || at > to })
 }

@@ -7,8 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A record is readable from when it is written until just before the instant that is said, and its segment's files are there
@@ -18,10 +20,10 @@ func TestRecordAgreesWithTheTimeline(t *testing.T) {
 		a := random(t)
 		look := NewLook(a.Timeline)
 		for range rapid.IntRange(0, 3).Draw(t, "looks") {
-			look.At(calc.Millis(rapid.Int64Range(0, int64(a.Timeline.Until())).Draw(t, "look")))
+			look.At(units.Millis(rapid.Int64Range(0, int64(a.Timeline.Until())).Draw(t, "look")))
 		}
 		end := a.Timeline.LogEnd()
-		o := calc.Offset(rapid.Int64Range(-1, int64(end)).Draw(t, "offset"))
+		o := units.Offset(rapid.Int64Range(-1, int64(end)).Draw(t, "offset"))
 		r, ok := RecordOf(&a, look, o, nil)
 		if o < 0 || o >= end {
 			require.False(t, ok)
@@ -33,22 +35,22 @@ func TestRecordAgreesWithTheTimeline(t *testing.T) {
 			return
 		}
 		topic, gone := a.Scenario.TopicDeleted()
-		readable := func(at calc.Millis) bool {
+		readable := func(at units.Millis) bool {
 			start, _, end, _ := a.Timeline.At(at).Offsets()
 			return start <= o && o < end && !(gone && topic <= at)
 		}
 		if r.Appended > 0 {
 			require.False(t, readable(r.Appended-1))
 		}
-		for i, at := range []calc.Millis{r.Appended, r.Unreadable.At - 1, a.Timeline.Until()} {
+		for i, at := range []units.Millis{r.Appended, r.Unreadable.At - 1, a.Timeline.Until()} {
 			if at >= r.Appended && at <= a.Timeline.Until() {
 				require.Equal(t, at < r.Unreadable.At, readable(at), "at %d, %d: %+v", at, i, r)
 			}
 		}
-		if r.Unreadable.At != calc.Never {
+		if r.Unreadable.At != units.Never {
 			require.False(t, readable(r.Unreadable.At), "%+v", r)
 		}
-		files := func(at calc.Millis) bool {
+		files := func(at units.Millis) bool {
 			for _, l := range a.Timeline.At(at).Lives() {
 				if l.Base == r.Base && (l.Deleted || l.First <= r.Appended) {
 					return true
@@ -57,14 +59,14 @@ func TestRecordAgreesWithTheTimeline(t *testing.T) {
 			return false
 		}
 		require.LessOrEqual(t, r.Unreadable.At, r.Back.At)
-		if back := r.Back.At; back != calc.Never {
+		if back := r.Back.At; back != units.Never {
 			require.False(t, files(back), "%+v", r)
 			require.True(t, back-1 < r.Appended || files(back-1), "%+v", r)
 		} else {
 			require.True(t, files(a.Timeline.Until()), "%+v", r)
 		}
 		for _, p := range []Phased{r.Deleted, r.Unreadable, r.Back} {
-			if p.Bounds && p.At != calc.Never {
+			if p.Bounds && p.At != units.Never {
 				require.LessOrEqual(t, p.Early, p.At, "%+v", r)
 				require.LessOrEqual(t, p.At, p.Late, "%+v", r)
 			}
@@ -77,7 +79,7 @@ func TestRecordAgreesWithTheTimeline(t *testing.T) {
 func TestRecordBoundsHoldForEveryPhase(t *testing.T) {
 	reached := 0
 	rapid.Check(t, func(t *rapid.T) {
-		in := calc.Defaults()
+		in := core.Defaults()
 		draw := func(key string, values ...string) string {
 			v := rapid.SampledFrom(values).Draw(t, key)
 			require.NoError(t, in.Set(key, v))
@@ -90,20 +92,20 @@ func TestRecordBoundsHoldForEveryPhase(t *testing.T) {
 		draw("segment.bytes", "1MiB", "100MiB")
 		draw("segment.ms", "7min", "1d")
 		draw("timestamp.shift", "-10min", "0", "30min")
-		every, err := calc.ParseMillis(draw("log.retention.check.interval.ms", "5min", "13min", "1h"))
+		every, err := units.ParseMillis(draw("log.retention.check.interval.ms", "5min", "13min", "1h"))
 		require.NoError(t, err)
 		draw("steps", "", "1h record-timestamp 30min", "3h delete-records 500", "1h retention.ms=10min", "2h retention.ms=5h retention.bytes=-1",
 			"4h restart 10min", "5h delete-topic", "1h file.delete.delay.ms=3min")
-		run := func(delay calc.Millis) (calc.Answer, bool) {
+		run := func(delay units.Millis) (core.Answer, bool) {
 			in := in
 			require.NoError(t, in.Set("log.initial.task.delay.ms", delay.Text()))
-			s, err := calc.NewScenario(in)
+			s, err := core.NewScenario(in)
 			if err != nil || s.EventBound() > 100_000 {
-				return calc.Answer{}, false
+				return core.Answer{}, false
 			}
-			return calc.Run(s), true
+			return core.Run(s), true
 		}
-		a, ok := run(calc.Millis(rapid.Int64Range(0, int64(every)-1).Draw(t, "delay")))
+		a, ok := run(units.Millis(rapid.Int64Range(0, int64(every)-1).Draw(t, "delay")))
 		if !ok {
 			return
 		}
@@ -111,13 +113,13 @@ func TestRecordBoundsHoldForEveryPhase(t *testing.T) {
 		if end == 0 {
 			return
 		}
-		o := calc.Offset(rapid.Int64Range(0, int64(end)-1).Draw(t, "offset"))
+		o := units.Offset(rapid.Int64Range(0, int64(end)-1).Draw(t, "offset"))
 		r, ok := RecordOf(&a, NewLook(a.Timeline), o, nil)
 		if !ok || !r.Unreadable.Bounds {
 			return
 		}
-		phases := []calc.Millis{calc.Millis(rapid.Int64Range(0, int64(every)-1).Draw(t, "phase"))}
-		if r.Past != calc.Never {
+		phases := []units.Millis{units.Millis(rapid.Int64Range(0, int64(every)-1).Draw(t, "phase"))}
+		if r.Past != units.Never {
 			phases = append(phases, r.Past%every, (r.Past+every-1)%every)
 		}
 		for i, delay := range phases {
@@ -131,13 +133,13 @@ func TestRecordBoundsHoldForEveryPhase(t *testing.T) {
 					continue
 				}
 				require.GreaterOrEqual(t, got, min(want.Early, until+1), "%s %d: %+v %+v", name, i, r, q)
-				if got == calc.Never {
+				if got == units.Never {
 					require.Greater(t, want.Late, until, "%s %d: %+v %+v", name, i, r, q)
 				} else {
 					require.LessOrEqual(t, got, want.Late, "%s %d: %+v %+v", name, i, r, q)
 				}
 			}
-			if len(a.Scenario.Steps()) > 0 || r.Past == calc.Never || q.Unreadable.At == calc.Never || r.Past < every {
+			if len(a.Scenario.Steps()) > 0 || r.Past == units.Never || q.Unreadable.At == units.Never || r.Past < every {
 				continue
 			}
 			switch i {
@@ -161,28 +163,28 @@ func TestRecordByHand(t *testing.T) {
 	look := NewLook(a.Timeline)
 	r, ok := RecordOf(&a, look, 0, nil)
 	require.True(t, ok)
-	assert.Equal(t, calc.Offset(0), r.Base)
-	assert.InDelta(t, 1024*int64(calc.Second), int64(r.Closed), 1000)
-	assert.Equal(t, calc.Reason("segment.bytes"), r.ClosedBy)
-	assert.InDelta(t, int64(r.Closed+calc.Hour), int64(r.Past), 1000, "its newest record is an hour old")
+	assert.Equal(t, units.Offset(0), r.Base)
+	assert.InDelta(t, 1024*int64(units.Second), int64(r.Closed), 1000)
+	assert.Equal(t, sim.Reason("segment.bytes"), r.ClosedBy)
+	assert.InDelta(t, int64(r.Closed+units.Hour), int64(r.Past), 1000, "its newest record is an hour old")
 	// The next check after 4624 s: 30 s + 16 × 300 s.
-	assert.Equal(t, calc.Millis(4830_000), r.Unreadable.At)
+	assert.Equal(t, units.Millis(4830_000), r.Unreadable.At)
 	assert.Equal(t, r.Past, r.Unreadable.Early)
 	assert.Equal(t, r.Past+300_000-1, r.Unreadable.Late)
-	assert.Equal(t, calc.Millis(4890_000), r.Back.At)
-	assert.Equal(t, r.Unreadable.Late+calc.Minute, r.Back.Late)
-	assert.Equal(t, calc.ByTime, r.DeletedBy)
-	assert.InDelta(t, int64(calc.GiB), int64(r.Freed), float64(4*calc.MiB))
+	assert.Equal(t, units.Millis(4890_000), r.Back.At)
+	assert.Equal(t, r.Unreadable.Late+units.Minute, r.Back.Late)
+	assert.Equal(t, sim.ByTime, r.DeletedBy)
+	assert.InDelta(t, int64(units.GiB), int64(r.Freed), float64(4*units.MiB))
 
 	// A record ahead of the clock keeps its segment, and every younger one behind it.
 	a = defaults(t, "retention.ms", "1h", "horizon", "6h", "steps", "1min record-timestamp +30min")
 	before := r
 	r, ok = RecordOf(&a, NewLook(a.Timeline), 0, nil)
 	require.True(t, ok)
-	assert.Equal(t, calc.Minute+30*calc.Minute+calc.Hour+1, r.Past)
-	next, ok := RecordOf(&a, NewLook(a.Timeline), calc.Offset(1_200_000), nil)
+	assert.Equal(t, units.Minute+30*units.Minute+units.Hour+1, r.Past)
+	next, ok := RecordOf(&a, NewLook(a.Timeline), units.Offset(1_200_000), nil)
 	require.True(t, ok)
-	assert.Greater(t, next.Base, calc.Offset(0))
+	assert.Greater(t, next.Base, units.Offset(0))
 	assert.GreaterOrEqual(t, next.Unreadable.Early, r.Past)
 	assert.Greater(t, r.Unreadable.At, before.Unreadable.At)
 
@@ -190,10 +192,10 @@ func TestRecordByHand(t *testing.T) {
 	a = defaults(t, "horizon", "3h", "steps", "2h delete-records 2000000")
 	r, ok = RecordOf(&a, NewLook(a.Timeline), 5, nil)
 	require.True(t, ok)
-	assert.Equal(t, fixed(2*calc.Hour), r.Unreadable)
-	assert.Equal(t, 2*calc.Hour+30*calc.Second, r.Deleted.At)
-	assert.Equal(t, 2*calc.Hour+90*calc.Second, r.Back.At)
-	assert.Equal(t, 2*calc.Hour+1, r.Deleted.Early)
+	assert.Equal(t, fixed(2*units.Hour), r.Unreadable)
+	assert.Equal(t, 2*units.Hour+30*units.Second, r.Deleted.At)
+	assert.Equal(t, 2*units.Hour+90*units.Second, r.Back.At)
+	assert.Equal(t, 2*units.Hour+1, r.Deleted.Early)
 
 	// An offset that is never written, and an end of patience.
 	_, ok = RecordOf(&a, look, 1<<60, nil)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file presents the fixes of package remedy with their words.
@@ -26,11 +27,11 @@ type Fix struct{ Key, Value string }
 // Remedy is a change that resolves a finding. It has been simulated: Kafka accepts it, the finding disappears, and no
 // more severe finding appears.
 type Remedy struct {
-	Settings    []Fix      // apply all of them together
-	Label       string     // such as "Set segment.ms to 5min"
-	Effect      string     // the simulated result and any side effects, in full sentences; may be empty
-	DeletesData bool       // records are deleted sooner than before, if only those that are expired
-	Peak        calc.Bytes // peak disk usage per partition after the change
+	Settings    []Fix       // apply all of them together
+	Label       string      // such as "Set segment.ms to 5min"
+	Effect      string      // the simulated result and any side effects, in full sentences; may be empty
+	DeletesData bool        // records are deleted sooner than before, if only those that are expired
+	Peak        units.Bytes // peak disk usage per partition after the change
 }
 
 func withRemedies(t *fit.Topic, findings []Finding) (verified []Finding, ok bool) {
@@ -101,7 +102,7 @@ func remedyOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) Remedy 
 	for _, p := range fix.Settings {
 		r.Settings = append(r.Settings, Fix(p))
 		changes = append(changes, p.Key+" to "+p.Value) //text:yes
-		if row, _, _ := calc.SettingOf(p.Key); row.Broker {
+		if row, _, _ := core.SettingOf(p.Key); row.Broker {
 			brokerKeys = append(brokerKeys, p.Key)
 		} else if dirs := outcome.Placed(a).DirsInUse; p.Key == "disk" && dirs > 1 && fix.After != nil { // a disk alone says so itself
 			effects = append(effects, "The "+p.Value+" are per broker, in "+Number(int64(dirs))+" equal log directories.")
@@ -161,7 +162,7 @@ func differences(old, after *outcome.Outcome) (effects []string) {
 	}
 	switch u := after.Simulated.Disk; {
 	case u == nil:
-	case u.Full.At != calc.Never:
+	case u.Full.At != units.Never:
 		effects = append(effects, "The disk is "+fullAfter(u)+".")
 	case outcome.Placed(after.Simulated).Unknown != nil:
 		effects = append(effects, "The "+diskNoun(after.Simulated)+" peaks at "+percentText(u.Most.Bytes, u.Size)+", if the other topics do not grow.")

@@ -7,17 +7,19 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Stay explains why a segment or record is still on disk at a point in time, and when it is deleted.
 type Stay struct {
 	Choices []Choice // the segments that can be selected
-	Base    calc.Offset
-	Record  calc.Offset // −1 if the question is about a segment
+	Base    units.Offset
+	Record  units.Offset // −1 if the question is about a segment
 	Fate    Record
 	Answer  Words // the summary
 	Facts   Words // size and timestamps of the segment, while it is on disk
@@ -30,13 +32,13 @@ type PhaseRow struct{ Label, Early, At, Late string }
 
 // Choice is a selectable segment.
 type Choice struct {
-	Base  calc.Offset
+	Base  units.Offset
 	Label string
 }
 
 // StayStep is an event in a segment's life or, if Now is set, its current state.
 type StayStep struct {
-	At    calc.Millis
+	At    units.Millis
 	Now   bool
 	Words Words
 	Key   string // the setting that decides
@@ -48,7 +50,7 @@ const asked = 6
 // StayOf explains a record at a point in time. If record is −1, it explains the segment with the given base
 // offset, or the oldest segment if that one does not exist. yield may be nil; it is called periodically. ok
 // is false if yield returns false or there is nothing to explain.
-func StayOf(a *calc.Answer, look *Look, at calc.Millis, base, record calc.Offset, yield func() bool) (s Stay, ok bool) {
+func StayOf(a *core.Answer, look *Look, at units.Millis, base, record units.Offset, yield func() bool) (s Stay, ok bool) {
 	at = max(0, min(at, a.Timeline.Until()))
 	s.Record = record
 	if record >= 0 {
@@ -57,19 +59,19 @@ func StayOf(a *calc.Answer, look *Look, at calc.Millis, base, record calc.Offset
 		}
 		base = s.Fate.Base
 	}
-	sim := look.At(at).Clone()
-	if l, ok := sim.SegmentOf(record); ok && record >= 0 {
+	simulation := look.At(at).Clone()
+	if l, ok := simulation.SegmentOf(record); ok && record >= 0 {
 		base, s.Fate.Base = l.Base, l.Base // a cleaning may have merged the record's segment into an older one
 	}
-	lives, gap, left := sim.LivesBut(asked + 1)
-	if l, there := sim.LifeOf(base); there && left > 0 && l.Base > lives[gap-1].Base {
+	lives, gap, left := simulation.LivesBut(asked + 1)
+	if l, there := simulation.LifeOf(base); there && left > 0 && l.Base > lives[gap-1].Base {
 		if l.Base < lives[gap].Base {
 			lives = slices.Insert(lives, gap, l) // the omitted segments before it cannot block its deletion
 		} else if !l.Active {
-			lives = sim.Lives()
+			lives = simulation.Lives()
 		}
 	}
-	lives = slices.DeleteFunc(lives, func(l calc.Life) bool { return l.Replaced })
+	lives = slices.DeleteFunc(lives, func(l sim.Life) bool { return l.Replaced })
 	if len(lives) == 0 && record < 0 && base < 0 {
 		return s, false
 	}
@@ -86,7 +88,7 @@ func StayOf(a *calc.Answer, look *Look, at calc.Millis, base, record calc.Offset
 		if len(lives) == 0 {
 			return s, false
 		}
-		if s.Fate, ok = fateOf(a, look, sim, it, yield); !ok {
+		if s.Fate, ok = fateOf(a, look, simulation, it, yield); !ok {
 			return s, false
 		}
 	}
@@ -97,22 +99,22 @@ func StayOf(a *calc.Answer, look *Look, at calc.Millis, base, record calc.Offset
 	} else {
 		s.Choices = append(s.Choices, Choice{s.Base, Number(int64(s.Base)) + ", not on disk at this time"})
 	}
-	written := s.Fate.Appended != calc.Never && at >= s.Fate.Appended
-	if there && written && sim.Config().Compact && !it.Deleted && at < s.Fate.Unreadable.At {
-		if !s.compactedAnswer(sim, it, yield) {
+	written := s.Fate.Appended != units.Never && at >= s.Fate.Appended
+	if there && written && simulation.Config().Compact && !it.Deleted && at < s.Fate.Unreadable.At {
+		if !s.compactedAnswer(simulation, it, yield) {
 			return s, false
 		}
 	} else {
 		s.overstay(a)
 		s.answer(at, a.Timeline.Until())
 	}
-	s.now(a, sim, at, lives, it, there)
-	s.addEvents(at, sim.Config().Compact, outcome.SizesOf(a))
+	s.now(a, simulation, at, lives, it, there)
+	s.addEvents(at, simulation.Config().Compact, outcome.SizesOf(a))
 	return s, true
 }
 
 // choose fills in Choices and returns the selected segment.
-func (s *Stay) choose(lives []calc.Life, base calc.Offset) (it calc.Life) {
+func (s *Stay) choose(lives []sim.Life, base units.Offset) (it sim.Life) {
 	listed, waiting, found := 0, 0, false
 	for _, l := range lives {
 		if l.Deleted {
@@ -149,11 +151,11 @@ func (s *Stay) choose(lives []calc.Life, base calc.Offset) (it calc.Life) {
 }
 
 // fateOf traces a segment that is on disk.
-func fateOf(a *calc.Answer, look *Look, sim *calc.Simulation, it calc.Life, yield func() bool) (r Record, ok bool) {
-	r = Record{Offset: it.Base, Appended: it.First, Base: it.Base, Closed: it.First, Past: calc.Never, Deleted: fixed(calc.Never)}
+func fateOf(a *core.Answer, look *Look, sim *sim.Simulation, it sim.Life, yield func() bool) (r Record, ok bool) {
+	r = Record{Offset: it.Base, Appended: it.First, Base: it.Base, Closed: it.First, Past: units.Never, Deleted: fixed(units.Never)}
 	p := newRecordTracker(a, look, &r, yield)
 	if it.Active {
-		r.Closed = calc.Never
+		r.Closed = units.Never
 		if !p.close(sim) {
 			return r, false
 		}
@@ -174,12 +176,12 @@ func fateOf(a *calc.Answer, look *Look, sim *calc.Simulation, it calc.Life, yiel
 }
 
 // facts describes the segment's size and timestamps.
-func (s *Stay) facts(it calc.Life, sizes format.Sizes) {
+func (s *Stay) facts(it sim.Life, sizes format.Sizes) {
 	s.Facts.say("Segment " + Number(int64(it.Base)) + " contains " + sizes.Text(it.Bytes) + " of records.")
-	if it.First != calc.Never {
-		s.Facts.say(" Its first record was written at " + Clock(it.First, calc.Second) + ".")
+	if it.First != units.Never {
+		s.Facts.say(" Its first record was written at " + Clock(it.First, units.Second) + ".")
 		if !it.Deleted {
-			s.Facts.say(" Its newest timestamp is " + Clock(it.Newest, calc.Second) + ".")
+			s.Facts.say(" Its newest timestamp is " + Clock(it.Newest, units.Second) + ".")
 		}
 	}
 }
@@ -193,10 +195,10 @@ func (s *Stay) name() string {
 }
 
 // overstay starts the answer with the reason why a record stays readable much longer than the retention time.
-func (s *Stay) overstay(a *calc.Answer) {
+func (s *Stay) overstay(a *core.Answer) {
 	r, w := &s.Fate, &s.Answer
 	c, stay := outcome.ConfigAt(a, r.Appended+1), r.Unreadable.At-r.Appended
-	if s.Record < 0 || r.Unreadable.At == calc.Never || !c.Delete || c.Compact || !outcome.FarBeyond(stay, c.RetentionMs) {
+	if s.Record < 0 || r.Unreadable.At == units.Never || !c.Delete || c.Compact || !outcome.FarBeyond(stay, c.RetentionMs) {
 		return
 	}
 	w.say(s.name() + " stays readable for ")
@@ -210,7 +212,7 @@ func (s *Stay) overstay(a *calc.Answer) {
 		w.say("Timestamps are up to " + Span(a.Scenario.MostAhead()) + " in the future, and retention is measured from them. ")
 	case r.Past < r.Deleted.At && r.Deleted.At-r.Past > excess/2:
 		w.say("It waits " + Span(r.Deleted.At-r.Past) + " for the next retention check. ")
-	case active > excess/2 && r.ClosedBy != calc.ByRetention:
+	case active > excess/2 && r.ClosedBy != sim.ByRetention:
 		w.say("Its segment stays active for another " + Span(r.Closed-r.Appended) + " (")
 		w.key(outcome.RollKey(c, r.ClosedBy))
 		w.say("), and Kafka deletes a segment only when its newest record has expired. ")
@@ -220,17 +222,17 @@ func (s *Stay) overstay(a *calc.Answer) {
 }
 
 // answer states when the record becomes unreadable and when its disk space is freed.
-func (s *Stay) answer(at, until calc.Millis) {
+func (s *Stay) answer(at, until units.Millis) {
 	r, w := &s.Fate, &s.Answer
-	unreadable, freed := Clock(r.Unreadable.At, calc.Second), Clock(r.Back.At, calc.Second)
+	unreadable, freed := Clock(r.Unreadable.At, units.Second), Clock(r.Back.At, units.Second)
 	switch {
-	case r.Unreadable.At == calc.Never:
+	case r.Unreadable.At == units.Never:
 		w.say(s.name() + " is still readable when the simulation ends at " + Span(until) + ".")
 	case at >= r.Unreadable.At:
 		w.say(s.name() + " became unreadable at ")
 		w.figure(unreadable)
 		w.say(", " + Span(at-r.Unreadable.At) + " before the selected time.")
-	case r.Appended != calc.Never && at < r.Appended:
+	case r.Appended != units.Never && at < r.Appended:
 		w.say(s.name() + " is not written yet. It will be readable until ")
 		w.figure(unreadable)
 		w.say(".")
@@ -240,8 +242,8 @@ func (s *Stay) answer(at, until calc.Millis) {
 		w.say(".")
 	}
 	switch {
-	case r.Back.At == calc.Never && r.Unreadable.At == calc.Never:
-	case r.Back.At == calc.Never:
+	case r.Back.At == units.Never && r.Unreadable.At == units.Never:
+	case r.Back.At == units.Never:
 		w.say(" Its disk space is not freed before the simulation ends.")
 	case at >= r.Back.At:
 		w.say(" Its disk space was freed at ")
@@ -257,18 +259,18 @@ func (s *Stay) answer(at, until calc.Millis) {
 		Phased
 	}{{"Unreadable", r.Unreadable}, {"Space freed", r.Back}} {
 		if p.Bounds && p.Early < p.Late {
-			s.Phases = append(s.Phases, PhaseRow{p.label, Clock(p.Early, calc.Second), Clock(p.At, calc.Second), Clock(p.Late, calc.Second)})
+			s.Phases = append(s.Phases, PhaseRow{p.label, Clock(p.Early, units.Second), Clock(p.At, units.Second), Clock(p.Late, units.Second)})
 		}
 	}
 }
 
 // now adds the step that explains the current state.
-func (s *Stay) now(a *calc.Answer, sim *calc.Simulation, at calc.Millis, lives []calc.Life, it calc.Life, there bool) {
+func (s *Stay) now(a *core.Answer, sim *sim.Simulation, at units.Millis, lives []sim.Life, it sim.Life, there bool) {
 	step := StayStep{At: at, Now: true}
 	r, w := &s.Fate, &step.Words
 	w.say("Now: ")
 	switch {
-	case r.Appended != calc.Never && at < r.Appended:
+	case r.Appended != units.Never && at < r.Appended:
 		w.say("not written yet.")
 	case at >= r.Back.At || !there:
 		w.say("no longer on the local disk.")
@@ -278,7 +280,7 @@ func (s *Stay) now(a *calc.Answer, sim *calc.Simulation, at calc.Millis, lives [
 	case at >= r.Unreadable.At:
 		w.say("the record is below the log start offset. It uses disk space until the whole segment is below that offset and a retention check runs.")
 		step.Key = outcome.CheckKey
-	case it.Active && it.First == calc.Never:
+	case it.Active && it.First == units.Never:
 		w.say("the active segment is empty. Kafka always keeps an active segment.")
 	case sim.Config().Compact:
 		s.compactedNow(&step, sim, it)
@@ -291,9 +293,9 @@ func (s *Stay) now(a *calc.Answer, sim *calc.Simulation, at calc.Millis, lives [
 		w.say(" The retention check runs every " + Span(a.Scenario.Broker().RetentionCheckInterval) + ".")
 		step.Key = outcome.CheckKey
 	case it.Active:
-		w.say("the segment has been active since " + Clock(it.First, calc.Second) + ". It is not deleted until it rolls or all of its records expire.")
+		w.say("the segment has been active since " + Clock(it.First, units.Second) + ". It is not deleted until it rolls or all of its records expire.")
 		step.Key = "segment.bytes"
-		if r.Closed != calc.Never && outcome.KeyOf(r.ClosedBy) != "" {
+		if r.Closed != units.Never && outcome.KeyOf(r.ClosedBy) != "" {
 			step.Key = outcome.KeyOf(r.ClosedBy)
 		}
 	default:
@@ -303,7 +305,7 @@ func (s *Stay) now(a *calc.Answer, sim *calc.Simulation, at calc.Millis, lives [
 }
 
 // kept explains which retention setting keeps a closed segment.
-func (s *Stay) kept(step *StayStep, at calc.Millis, lives []calc.Life, it calc.Life, sim *calc.Simulation, sizes format.Sizes) {
+func (s *Stay) kept(step *StayStep, at units.Millis, lives []sim.Life, it sim.Life, sim *sim.Simulation, sizes format.Sizes) {
 	w, c := &step.Words, sim.Config()
 	local := outcome.LocalRetention(c)
 	switch {
@@ -342,7 +344,7 @@ func (s *Stay) kept(step *StayStep, at calc.Millis, lives []calc.Life, it calc.L
 }
 
 // sayAge compares the age of a segment's newest record with the retention time.
-func sayAge(w *Words, age, limit calc.Millis) {
+func sayAge(w *Words, age, limit units.Millis) {
 	if age < 0 {
 		w.say(" Its newest timestamp is " + Span(-age) + " in the future, and the retention time of " + Span(limit) + " starts then.")
 		return
@@ -352,7 +354,7 @@ func sayAge(w *Words, age, limit calc.Millis) {
 }
 
 // blocker returns an older segment that has not expired and therefore keeps an expired one.
-func blocker(at, ms calc.Millis, lives []calc.Life, it calc.Life) (first calc.Life, blocked bool) {
+func blocker(at, ms units.Millis, lives []sim.Life, it sim.Life) (first sim.Life, blocked bool) {
 	if at-it.Newest <= ms {
 		return first, false
 	}
@@ -365,14 +367,14 @@ func blocker(at, ms calc.Millis, lives []calc.Life, it calc.Life) (first calc.Li
 }
 
 // addEvents adds the life cycle events in order. For a segment, it adds only future events.
-func (s *Stay) addEvents(at calc.Millis, compacted bool, sizes format.Sizes) {
+func (s *Stay) addEvents(at units.Millis, compacted bool, sizes format.Sizes) {
 	r := &s.Fate
-	add := func(when calc.Millis, says, key string) {
-		if when == calc.Never || s.Record < 0 && when <= at {
+	add := func(when units.Millis, says, key string) {
+		if when == units.Never || s.Record < 0 && when <= at {
 			return
 		}
 		step := StayStep{At: when, Key: key}
-		step.Words.figure(Clock(when, calc.Second))
+		step.Words.figure(Clock(when, units.Second))
 		step.Words.say(": " + says)
 		s.Steps = append(s.Steps, step)
 	}
@@ -409,15 +411,15 @@ func (s *Stay) addEvents(at calc.Millis, compacted bool, sizes format.Sizes) {
 
 // Asked parses a reference to a record: an offset, a simulated time, or an age such as "2h ago". A time
 // selects the newest record written by then. problem is a message for the user if the text is invalid.
-func Asked(a *calc.Answer, look *Look, at calc.Millis, text string) (o calc.Offset, problem string) {
+func Asked(a *core.Answer, look *Look, at units.Millis, text string) (o units.Offset, problem string) {
 	end := a.Timeline.LogEnd()
 	text = strings.TrimSpace(text)
 	digits := strings.NewReplacer(space, "", "\u202f", "", " ", "", ",", "").Replace(text)
 	if n, err := strconv.ParseInt(digits, 10, 64); err == nil && n >= 0 {
-		if calc.Offset(n) >= end {
+		if units.Offset(n) >= end {
 			return -1, fmt.Sprintf("Offset %s is not written within the simulated time. The log ends at offset %s.", Number(n), Number(int64(end)))
 		}
-		return calc.Offset(n), ""
+		return units.Offset(n), ""
 	}
 	when, age := text, false
 	for _, word := range [...]string{"ago", "old"} {
@@ -428,7 +430,7 @@ func Asked(a *calc.Answer, look *Look, at calc.Millis, text string) (o calc.Offs
 	if after, ok := strings.CutPrefix(when, "-"); ok {
 		when, age = after, true
 	}
-	t, err := calc.ParseMillis(when)
+	t, err := units.ParseMillis(when)
 	if err != nil {
 		return -1, "Enter an offset (4199168), a time (3h 6min) or an age (2h ago)."
 	}
@@ -439,7 +441,7 @@ func Asked(a *calc.Answer, look *Look, at calc.Millis, text string) (o calc.Offs
 	case t < 0:
 		return -1, "That time is before the simulation starts."
 	case t > a.Timeline.Until():
-		return -1, "The simulation ends at " + Clock(a.Timeline.Until(), calc.Second) + "."
+		return -1, "The simulation ends at " + Clock(a.Timeline.Until(), units.Second) + "."
 	}
 	_, _, last, _ := look.At(t).Offsets()
 	if last == 0 {

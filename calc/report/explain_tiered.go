@@ -3,13 +3,15 @@ package report
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // TieredSentence summarizes the answer for a tiered partition. If effect is not nil, it describes that outage instead.
-func TieredSentence(a *calc.Answer, effect *calc.OutageEffect) (w Words) {
+func TieredSentence(a *core.Answer, effect *sim.OutageEffect) (w Words) {
 	t := a.Timeline
 	if outcome.IsExample(a) {
 		w.say(atExample(a) + ": ")
@@ -31,7 +33,7 @@ func TieredSentence(a *calc.Answer, effect *calc.OutageEffect) (w Words) {
 }
 
 // remoteUsage states the peak in remote storage.
-func (w *Words) remoteUsage(a *calc.Answer) {
+func (w *Words) remoteUsage(a *core.Answer) {
 	t := a.Timeline
 	switch peak := t.Peak().Remote.Bytes; {
 	case peak == 0:
@@ -48,9 +50,9 @@ func (w *Words) remoteUsage(a *calc.Answer) {
 }
 
 // outage describes the effect of a remote storage outage on the local disk.
-func (w *Words) outage(a *calc.Answer, e *calc.OutageEffect) {
+func (w *Words) outage(a *core.Answer, e *sim.OutageEffect) {
 	t := a.Timeline
-	if e.To == calc.Never {
+	if e.To == units.Never {
 		w.say("Local disk usage reaches ")
 		w.figure(sizeText(a, e.Peak.Bytes))
 		w.say(" per partition by " + Span(t.Until()) + " if remote storage fails permanently at ")
@@ -72,8 +74,8 @@ func (w *Words) outage(a *calc.Answer, e *calc.OutageEffect) {
 	w.figure(factor + " times")
 	w.say(" the normal peak.")
 	switch {
-	case e.To == calc.Never:
-	case e.Back == calc.Never:
+	case e.To == units.Never:
+	case e.Back == units.Never:
 		w.say(" Usage does not return to normal within the simulated " + Span(t.Until()) + ".")
 	default:
 		w.say(" Usage returns to normal ")
@@ -84,10 +86,10 @@ func (w *Words) outage(a *calc.Answer, e *calc.OutageEffect) {
 
 // OutageDisk states when a disk fills up during an outage that starts at from. If stays is true, full is the time for an
 // outage that never ends. The result starts with a space, to follow [TieredSentence].
-func OutageDisk(size calc.Bytes, from, full calc.Millis, stays bool, until calc.Millis) (w Words) {
+func OutageDisk(size units.Bytes, from, full units.Millis, stays bool, until units.Millis) (w Words) {
 	disk := " The " + format.SizesFor(size).Text(size)
 	switch {
-	case full == calc.Never:
+	case full == units.Never:
 		w.say(disk + " disk is not full within " + Span(until) + ", even if the outage never ends.")
 	case full < from:
 		w.say(disk + " disk is full after ")
@@ -106,7 +108,7 @@ func OutageDisk(size calc.Bytes, from, full calc.Millis, stays bool, until calc.
 }
 
 // ratio formats b/of with one decimal, or returns "" if b exceeds of by 5 % or less.
-func ratio(b, of calc.Bytes) string {
+func ratio(b, of units.Bytes) string {
 	if of <= 0 || b <= of+of/20 {
 		return ""
 	}

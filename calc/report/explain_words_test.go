@@ -6,9 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // TestWordsCanBeReadAloud checks all sentences for wrong plurals, identifiers from the code and stray
@@ -29,7 +30,7 @@ func TestWordsCanBeReadAloud(t *testing.T) {
 		}
 	}
 	for i, given := range more {
-		in := calc.Defaults()
+		in := core.Defaults()
 		for _, pair := range strings.Fields(given) {
 			key, value, _ := strings.Cut(pair, "=")
 			_ = in.Set(key, value)
@@ -38,15 +39,15 @@ func TestWordsCanBeReadAloud(t *testing.T) {
 		if strings.HasPrefix(given, "remote") {
 			_ = in.Set("steps", steps[2])
 		}
-		s, err := calc.NewScenario(in)
+		s, err := core.NewScenario(in)
 		if err != nil {
 			_ = in.Set("steps", "")
-			s, err = calc.NewScenario(in)
+			s, err = core.NewScenario(in)
 		}
 		if !assert.NoError(t, err, given) {
 			continue
 		}
-		a := calc.Run(s)
+		a := core.Run(s)
 		check := func(says string) {
 			says = plainSpaces(says)
 			assert.NotRegexp(t, `\b1 (segments|partitions|replicas|open files|memory maps|appends|keys|files|closed segments|deleted segments)\b|[a-z]_[a-z]|\.\.|%!| ,| ;|\b0 ms to|after 0 ms`, says, given)
@@ -58,7 +59,7 @@ func TestWordsCanBeReadAloud(t *testing.T) {
 		}
 		look := NewLook(a.Timeline)
 		w, _ := WindowFor(&a, FocusAll)
-		for _, at := range []calc.Millis{0, a.Timeline.Until() / 3, a.Timeline.Peak().Allocated.At, a.Timeline.Until()} {
+		for _, at := range []units.Millis{0, a.Timeline.Until() / 3, a.Timeline.Peak().Allocated.At, a.Timeline.Until()} {
 			m := MomentOf(look, w, at, false)
 			for _, e := range m.Next {
 				check(e.In + ": " + e.What)

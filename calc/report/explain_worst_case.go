@@ -3,12 +3,13 @@ package report
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // worstCaseBound returns the closed-form bound on record data that applies to the scenario.
-func worstCaseBound(a *calc.Answer) calc.Bound {
+func worstCaseBound(a *core.Answer) core.Bound {
 	if a.Scenario.Log().Compact {
 		return a.Compacted
 	}
@@ -18,7 +19,7 @@ func worstCaseBound(a *calc.Answer) calc.Bound {
 // WorstCase returns the worst-case disk usage of one replica, for any timing of retention checks and cleanings. It is
 // the closed-form bound on record data plus the indexes and other overhead at the simulated peak, so it is never below
 // that peak. ok is false if no bound is known.
-func WorstCase(a *calc.Answer) (bytes calc.Bytes, ok bool) {
+func WorstCase(a *core.Answer) (bytes units.Bytes, ok bool) {
 	b := worstCaseBound(a)
 	if !b.OK {
 		return 0, false
@@ -27,7 +28,7 @@ func WorstCase(a *calc.Answer) (bytes calc.Bytes, ok bool) {
 }
 
 // worstCaseOverhead returns the disk space at the peak that the bound on record data does not cover.
-func worstCaseOverhead(a *calc.Answer) calc.Bytes {
+func worstCaseOverhead(a *core.Answer) units.Bytes {
 	u := a.Timeline.AtPeak()
 	return max(u.Allocated-min(u.Log+u.AwaitingLog, worstCaseBound(a).OnDisk), 0)
 }
@@ -39,7 +40,7 @@ type termLabel struct {
 }
 
 // describeTerm labels a term of the scenario's worst case by the setting that determines it.
-func describeTerm(a *calc.Answer, t calc.Term) termLabel {
+func describeTerm(a *core.Answer, t core.Term) termLabel {
 	compacted := a.Scenario.Log().Compact
 	switch key := t.Keys[0]; {
 	case strings.HasSuffix(key, "retention.ms") && key != "delete.retention.ms":
@@ -62,7 +63,7 @@ func describeTerm(a *calc.Answer, t calc.Term) termLabel {
 const overheadLabel = "Indexes, snapshots and block rounding"
 
 // boundReceipt breaks down the worst case.
-func boundReceipt(a *calc.Answer) (r Receipt) {
+func boundReceipt(a *core.Answer) (r Receipt) {
 	b := worstCaseBound(a)
 	total, ok := WorstCase(a)
 	if !ok {
@@ -85,7 +86,7 @@ func boundReceipt(a *calc.Answer) (r Receipt) {
 	}
 	r.add(overheadLabel, "as at the simulated peak", "", ruleIndex, int64(total-b.OnDisk))
 	if a.Scenario.Log().Compact {
-		r.note("If the log cleaner stops after an error, the partition grows by %s per day until the broker restarts.", sizeText(a, a.Scenario.MeanBytes(calc.Day)))
+		r.note("If the log cleaner stops after an error, the partition grows by %s per day until the broker restarts.", sizeText(a, a.Scenario.MeanBytes(units.Day)))
 	}
 	if outcome.KeepsGrowing(a) {
 		r.note("This applies only to the simulated %s. Disk usage is still growing.", Span(a.Timeline.Until()))

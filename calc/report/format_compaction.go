@@ -1,34 +1,35 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // jsonCompaction describes what the log cleaner did.
 type jsonCompaction struct {
-	Enabled         bool         `json:"enabled"`
-	Keys            int64        `json:"keys"`
-	Distribution    string       `json:"distribution"`
-	Live            calc.Bytes   `json:"live_bytes"`
-	Cleanings       int64        `json:"cleanings"`
-	Partial         int64        `json:"partial_cleanings"`
-	First           *calc.Millis `json:"first_ms,omitempty"`
-	Last            *calc.Millis `json:"last_ms,omitempty"`
-	LongestGap      calc.Millis  `json:"longest_gap_ms"`
-	Read            calc.Bytes   `json:"read_bytes"`
-	Written         calc.Bytes   `json:"written_bytes"`
-	Clean           calc.Bytes   `json:"peak_clean_bytes"`
-	Dirty           calc.Bytes   `json:"peak_dirty_bytes"`
-	Unlinked        calc.Bytes   `json:"peak_unlinked_bytes"`
-	LongestActive   calc.Millis  `json:"longest_active_ms"`
-	OldestRecord    calc.Millis  `json:"oldest_record_ms"`
-	OldestTombstone calc.Millis  `json:"oldest_tombstone_ms"`
+	Enabled         bool          `json:"enabled"`
+	Keys            int64         `json:"keys"`
+	Distribution    string        `json:"distribution"`
+	Live            units.Bytes   `json:"live_bytes"`
+	Cleanings       int64         `json:"cleanings"`
+	Partial         int64         `json:"partial_cleanings"`
+	First           *units.Millis `json:"first_ms,omitempty"`
+	Last            *units.Millis `json:"last_ms,omitempty"`
+	LongestGap      units.Millis  `json:"longest_gap_ms"`
+	Read            units.Bytes   `json:"read_bytes"`
+	Written         units.Bytes   `json:"written_bytes"`
+	Clean           units.Bytes   `json:"peak_clean_bytes"`
+	Dirty           units.Bytes   `json:"peak_dirty_bytes"`
+	Unlinked        units.Bytes   `json:"peak_unlinked_bytes"`
+	LongestActive   units.Millis  `json:"longest_active_ms"`
+	OldestRecord    units.Millis  `json:"oldest_record_ms"`
+	OldestTombstone units.Millis  `json:"oldest_tombstone_ms"`
 }
 
 // compactionOf returns nil for a topic that is never compacted.
-func compactionOf(a *calc.Answer) *jsonCompaction {
+func compactionOf(a *core.Answer) *jsonCompaction {
 	k, ok := a.Scenario.Compaction()
 	if !ok {
 		return nil
@@ -49,7 +50,7 @@ func compactionOf(a *calc.Answer) *jsonCompaction {
 }
 
 // writeCompaction writes what the log cleaner did.
-func writeCompaction(l layout.Writer, a *calc.Answer) {
+func writeCompaction(l layout.Writer, a *core.Answer) {
 	c := compactionOf(a)
 	if c == nil || !c.Enabled {
 		return

@@ -3,13 +3,15 @@ package report
 import (
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CSV formats disk usage over time: a header, then the minimum and maximum of each total in at most 1025
 // equal intervals. A compacted topic has additional columns for its clean and dirty bytes and its cleanings,
 // and a tiered one for remote storage. All cells are non-negative integers, so a spreadsheet cannot mistake one for a formula.
-func CSV(a *calc.Answer) []byte {
+func CSV(a *core.Answer) []byte {
 	b := []byte("from_ms,to_ms,log_low,log_high,indexes_low,indexes_high,awaiting_low,awaiting_high,apparent_low,apparent_high,allocated_low,allocated_high")
 	_, compacted := a.Scenario.Compaction()
 	if compacted {
@@ -25,7 +27,7 @@ func CSV(a *calc.Answer) []byte {
 		b = strconv.AppendInt(b, int64(s.From), 10)
 		b = append(b, ',')
 		b = strconv.AppendInt(b, int64(min(s.To, until)), 10)
-		ranges := []calc.Range[calc.Bytes]{s.Log, s.Indexes, s.Awaiting, s.Apparent, s.Allocated}
+		ranges := []sim.Range[units.Bytes]{s.Log, s.Indexes, s.Awaiting, s.Apparent, s.Allocated}
 		if compacted {
 			ranges = append(ranges, s.Clean, s.Dirty)
 		}

@@ -4,25 +4,26 @@ import (
 	"math"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Reading shows how a setting's text was parsed, such as "7 days · 604 800 000 ms". It returns "" if the text
 // is invalid or needs no explanation.
-func Reading(s *calc.Setting, text string) string {
+func Reading(s *core.Setting, text string) string {
 	trimmed := strings.ToLower(strings.TrimSpace(text))
 	for _, n := range s.Names {
-		if trimmed == n.Word && n.Value == calc.Unlimited {
+		if trimmed == n.Word && n.Value == units.Unlimited {
 			trimmed = "-1"
 		}
 	}
 	switch s.Kind {
-	case calc.KindSize, calc.KindLength:
+	case core.KindSize, core.KindLength:
 		return sizeReading(s, trimmed, text)
-	case calc.KindDuration:
+	case core.KindDuration:
 		return durationReading(s, trimmed, text)
-	case calc.KindRate:
-		r, err := calc.ParseRate(text)
+	case core.KindRate:
+		r, err := units.ParseRate(text)
 		if err != nil || r.Zero() {
 			return ""
 		}
@@ -30,14 +31,14 @@ func Reading(s *calc.Setting, text string) string {
 			return r.String()
 		}
 		return both(r.String(), Number(r.PerSecond())+space+"B/s")
-	case calc.KindVersion:
-		v, err := calc.ParseVersion(text)
+	case core.KindVersion:
+		v, err := units.ParseVersion(text)
 		if err != nil {
 			return ""
 		}
 		return v.String()
-	case calc.KindRatio:
-		r, err := calc.ParseRatio(text)
+	case core.KindRatio:
+		r, err := units.ParseRatio(text)
 		if err != nil {
 			return ""
 		}
@@ -46,16 +47,16 @@ func Reading(s *calc.Setting, text string) string {
 	return ""
 }
 
-func sizeReading(s *calc.Setting, trimmed, text string) string {
+func sizeReading(s *core.Setting, trimmed, text string) string {
 	switch {
-	case s.Kind == calc.KindLength && (trimmed == "null" || trimmed == "none"):
+	case s.Kind == core.KindLength && (trimmed == "null" || trimmed == "none"):
 		return ""
 	case trimmed == "-1" && s.Min < 0:
 		return "unlimited" //text:yes
 	case trimmed == "-2" && s.Min < 0:
 		return "same as total retention"
 	}
-	b, err := calc.ParseBytes(text)
+	b, err := units.ParseBytes(text)
 	if err != nil {
 		return ""
 	}
@@ -65,7 +66,7 @@ func sizeReading(s *calc.Setting, trimmed, text string) string {
 	return both(b.String(), b.Exact())
 }
 
-func durationReading(s *calc.Setting, trimmed, text string) string {
+func durationReading(s *core.Setting, trimmed, text string) string {
 	switch {
 	case trimmed == "-1" && s.Min < 0:
 		return "unlimited" //text:yes
@@ -77,11 +78,11 @@ func durationReading(s *calc.Setting, trimmed, text string) string {
 			return ""
 		}
 	}
-	m, err := calc.ParseMillis(text)
+	m, err := units.ParseMillis(text)
 	switch {
 	case err != nil:
 		return ""
-	case m == calc.Never:
+	case m == units.Never:
 		return "unlimited" //text:yes
 	}
 	return both(longSpan(m), m.Exact())
@@ -96,12 +97,12 @@ func both(easy, exact string) string {
 }
 
 // longSpan formats a duration exactly, spelling out whole days: "7 days", "1 d 12 h", "5 min".
-func longSpan(m calc.Millis) string {
-	if m >= calc.Day && m%calc.Day == 0 {
-		if m == calc.Day {
+func longSpan(m units.Millis) string {
+	if m >= units.Day && m%units.Day == 0 {
+		if m == units.Day {
 			return "1 day"
 		}
-		return Number(int64(m/calc.Day)) + " days"
+		return Number(int64(m/units.Day)) + " days"
 	}
 	return clock(m, 1, true)
 }

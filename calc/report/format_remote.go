@@ -1,17 +1,19 @@
 package report
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // jsonRemote describes the remote storage of a tiered log.
 type jsonRemote struct {
-	PeakAt   calc.Millis  `json:"peak_t_ms"`
-	Peak     calc.Bytes   `json:"peak_bytes"`
-	End      calc.Bytes   `json:"end_bytes"`
-	Stored   calc.Bytes   `json:"end_stored_bytes"`
+	PeakAt   units.Millis `json:"peak_t_ms"`
+	Peak     units.Bytes  `json:"peak_bytes"`
+	End      units.Bytes  `json:"end_bytes"`
+	Stored   units.Bytes  `json:"end_stored_bytes"`
 	Segments int64        `json:"end_segments"`
 	Copied   int64        `json:"segments_copied"`
 	Deleted  int64        `json:"segments_deleted"`
@@ -19,18 +21,18 @@ type jsonRemote struct {
 }
 
 type jsonOutage struct {
-	From    calc.Millis  `json:"from_ms"`
-	To      *calc.Millis `json:"to_ms"` // null: it does not end
-	Healthy calc.Bytes   `json:"allocated_before_bytes"`
-	PeakAt  calc.Millis  `json:"peak_t_ms"`
-	Peak    calc.Bytes   `json:"peak_allocated_bytes"`
-	Back    *calc.Millis `json:"back_ms"` // null: not within the horizon
+	From    units.Millis  `json:"from_ms"`
+	To      *units.Millis `json:"to_ms"` // null: it does not end
+	Healthy units.Bytes   `json:"allocated_before_bytes"`
+	PeakAt  units.Millis  `json:"peak_t_ms"`
+	Peak    units.Bytes   `json:"peak_allocated_bytes"`
+	Back    *units.Millis `json:"back_ms"` // null: not within the horizon
 }
 
 // maxOutages is the maximum number of outages that are reported.
 const maxOutages = 10
 
-func outagesOf(a *calc.Answer) (all []calc.OutageEffect) {
+func outagesOf(a *core.Answer) (all []sim.OutageEffect) {
 	outages := a.Scenario.Outages()
 	for _, o := range outages[:min(len(outages), maxOutages)] {
 		if o.From <= a.Timeline.Until() {
@@ -40,7 +42,7 @@ func outagesOf(a *calc.Answer) (all []calc.OutageEffect) {
 	return all
 }
 
-func remoteOf(a *calc.Answer) *jsonRemote {
+func remoteOf(a *core.Answer) *jsonRemote {
 	if _, ok := a.Scenario.Remote(); !ok {
 		return nil
 	}
@@ -54,7 +56,7 @@ func remoteOf(a *calc.Answer) *jsonRemote {
 }
 
 // writeRemote writes the contents of remote storage, and the effect of outages on the local disk.
-func writeRemote(l layout.Writer, a *calc.Answer) {
+func writeRemote(l layout.Writer, a *core.Answer) {
 	if _, ok := a.Scenario.Remote(); !ok {
 		return
 	}
@@ -65,11 +67,11 @@ func writeRemote(l layout.Writer, a *calc.Answer) {
 	facts.Add("Size at the end", sizeText(a, t.At(t.Until()).Usage().Remote))
 	for _, e := range outagesOf(a) {
 		text := "From " + format.Duration(e.From) + " to " + format.Duration(e.To) + "."
-		if e.To == calc.Never {
+		if e.To == units.Never {
 			text = "From " + format.Duration(e.From) + ", permanent."
 		}
 		text += " Local disk usage peaks at " + sizeText(a, e.Peak.Bytes) + " after " + format.Duration(e.Peak.At) + ". The normal peak is " + sizeText(a, e.Healthy) + "."
-		if e.Back == calc.Never {
+		if e.Back == units.Never {
 			text += " Usage does not return to normal within the simulated time."
 		} else {
 			text += " Usage is back to normal after " + format.Duration(e.Back) + "."

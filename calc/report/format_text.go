@@ -6,18 +6,19 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // WriteText writes the details of a simulation for a terminal of 80 columns. judged is the question's own topic, so the details have
 // no second verdict and no other fixes. The memory use does not depend on the number of events.
-func WriteText(w io.Writer, judged *fit.Topic, a *calc.Answer, o Options) error {
+func WriteText(w io.Writer, judged *fit.Topic, a *core.Answer, o Options) error {
 	l := new(layout.Terminal)
 	overruled := judged.Overruled()
 	if overruled == "" {
@@ -59,7 +60,7 @@ func notShown(reason string) string {
 }
 
 // writeScope writes what was simulated, or why nothing is predicted.
-func writeScope(l layout.Writer, a *calc.Answer) {
+func writeScope(l layout.Writer, a *core.Answer) {
 	t := layout.Table{Remarks: true}
 	if outcome.IsExample(a) {
 		t.Add("Throughput:", whyNoThroughput(a))
@@ -75,10 +76,10 @@ func writeScope(l layout.Writer, a *calc.Answer) {
 const longestValue = 21
 
 // shortValue prepares the value of a setting for a table.
-func shortValue(text string) string { return textfmt.Clip(calc.Printable(text), longestValue) }
+func shortValue(text string) string { return textfmt.Clip(core.Printable(text), longestValue) }
 
 // writeSettings writes the settings that differ from the defaults, with their parsed values.
-func writeSettings(l layout.Writer, in calc.Input, sizes format.Sizes) {
+func writeSettings(l layout.Writer, in core.Input, sizes format.Sizes) {
 	t := layout.Facts("Settings")
 	t.Words = []int{1}
 	for key, text := range in.Changed() {
@@ -110,12 +111,12 @@ func writeFindings(l layout.Writer, findings []Finding) {
 }
 
 // writeNotSimulated lists the settings that were specified and have no effect on the result.
-func writeNotSimulated(l layout.Writer, settings []calc.NotFollowed) {
+func writeNotSimulated(l layout.Writer, settings []core.NotFollowed) {
 	if len(settings) > 0 {
 		l.Heading("Not simulated")
 	}
 	for _, n := range settings {
-		l.Item("-", textfmt.Clip(calc.Printable(n.Key+"="+n.Value), layout.Columns-2), format.Sentence(n.Why), nil)
+		l.Item("-", textfmt.Clip(core.Printable(n.Key+"="+n.Value), layout.Columns-2), format.Sentence(n.Why), nil)
 	}
 }
 
@@ -131,7 +132,7 @@ func settingsText(fixes []Fix) string {
 // inBothUnits returns a setting's exact value in bytes or milliseconds, and a size in the units of the disk.
 // Without a disk, that size is decimal.
 func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
-	row, synonym, ok := calc.SettingOf(key)
+	row, synonym, ok := core.SettingOf(key)
 	if !ok {
 		return "", ""
 	}
@@ -140,11 +141,11 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 		if err != nil || n < 0 {
 			return "", ""
 		}
-		return calc.Millis(n * synonym.Unit).Exact(), ""
+		return units.Millis(n * synonym.Unit).Exact(), ""
 	}
 	switch row.Kind {
-	case calc.KindSize:
-		if n, err := calc.ParseBytes(text); err == nil {
+	case core.KindSize:
+		if n, err := units.ParseBytes(text); err == nil {
 			if n < 1000 {
 				return n.Exact(), ""
 			}
@@ -153,8 +154,8 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 			}
 			return n.Exact(), n.Decimal()
 		}
-	case calc.KindDuration:
-		if n, err := calc.ParseMillis(text); err == nil && text == n.Text() {
+	case core.KindDuration:
+		if n, err := units.ParseMillis(text); err == nil && text == n.Text() {
 			return n.Exact(), ""
 		} else if err == nil {
 			return n.String(), ""
@@ -164,4 +165,4 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 }
 
 // ProblemText formats an invalid setting and its fix as one line.
-func ProblemText(e *calc.FieldError) string { return calc.Printable(plainSpaces(e.Error())) }
+func ProblemText(e *units.FieldError) string { return core.Printable(plainSpaces(e.Error())) }

@@ -5,8 +5,9 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Outline is a value of [Options.Events] that makes [Text] list the first events and those from the first deletion on.
@@ -19,7 +20,7 @@ const (
 )
 
 // listEvents streams the first limit events, or an outline. There can be millions.
-func listEvents(w io.Writer, t *calc.Timeline, limit int64) error {
+func listEvents(w io.Writer, t *sim.Timeline, limit int64) error {
 	if limit == 0 || t.Counts().Events == 0 {
 		return nil
 	}
@@ -38,14 +39,14 @@ func listEvents(w io.Writer, t *calc.Timeline, limit int64) error {
 
 // eventPart is the first events between two times.
 type eventPart struct {
-	from, to calc.Millis
+	from, to units.Millis
 	limit    int64
 	more     string // the row that stands for the others
 }
 
-func eventParts(t *calc.Timeline, limit int64) []eventPart {
+func eventParts(t *sim.Timeline, limit int64) []eventPart {
 	counts := t.Counts()
-	if first := counts.FirstDeletion; limit < 0 && first != calc.Never && counts.Events > outlineStart+outlineDeletion {
+	if first := counts.FirstDeletion; limit < 0 && first != units.Never && counts.Events > outlineStart+outlineDeletion {
 		return []eventPart{
 			{0, first - 1, outlineStart, "…"},
 			{first, t.Until(), outlineDeletion, fmt.Sprintf("… %s events in total", Number(counts.Events))},
@@ -58,7 +59,7 @@ func eventParts(t *calc.Timeline, limit int64) []eventPart {
 }
 
 // rows yields the rows of the part, and reports whether more are wanted.
-func (p eventPart) rows(t *calc.Timeline, yield func([]string) bool) bool {
+func (p eventPart) rows(t *sim.Timeline, yield func([]string) bool) bool {
 	var listed int64
 	for e := range t.Events(p.from, p.to) {
 		if listed++; listed > p.limit {

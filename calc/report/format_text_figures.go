@@ -4,14 +4,16 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // writeSimulation writes the figures that need a throughput.
-func writeSimulation(l layout.Writer, a *calc.Answer) {
+func writeSimulation(l layout.Writer, a *core.Answer) {
 	writePeak(l, a)
 	if !outcome.KeepsGrowing(a) {
 		writeSteady(l, a)
@@ -26,7 +28,7 @@ func writeSimulation(l layout.Writer, a *calc.Answer) {
 }
 
 // writePlacement writes the fullest broker, and what another placement would change.
-func writePlacement(l layout.Writer, a *calc.Answer) {
+func writePlacement(l layout.Writer, a *core.Answer) {
 	r := outcome.Placed(a)
 	brokers, given := a.Scenario.Brokers()
 	if !given || brokers == 1 && r.OtherTopics == 0 {
@@ -48,7 +50,7 @@ const (
 )
 
 // writePeak writes the peak as each tool measures it. Without a disk, it has a column for each family of units.
-func writePeak(l layout.Writer, a *calc.Answer) {
+func writePeak(l layout.Writer, a *core.Answer) {
 	peak, sizes := a.Timeline.Peak(), outcome.SizesOf(a)
 	t := layout.Table{Hanging: true}
 	add := func(label, exact, rounded, decimal, after string) {
@@ -58,7 +60,7 @@ func writePeak(l layout.Writer, a *calc.Answer) {
 			t.Add(label, exact, rounded, decimal, after)
 		}
 	}
-	row := func(label string, m calc.Moment) {
+	row := func(label string, m sim.Moment) {
 		add(label, strings.TrimSuffix(m.Bytes.Exact(), space+"B"), sizes.Size(m.Bytes), m.Bytes.Decimal(), format.Duration(m.At))
 	}
 	add("Peak per partition", "Bytes", "", "", "Reached after")
@@ -72,13 +74,13 @@ func writePeak(l layout.Writer, a *calc.Answer) {
 }
 
 // writeSteady writes the steady-state range.
-func writeSteady(l layout.Writer, a *calc.Answer) {
+func writeSteady(l layout.Writer, a *core.Answer) {
 	b, ok := a.Timeline.Band()
 	if !ok {
 		return
 	}
 	facts := layout.Facts(fmt.Sprintf("Steady state per partition, from %s", format.Duration(b.Since)))
-	row := func(label string, r calc.Range[calc.Bytes]) {
+	row := func(label string, r sim.Range[units.Bytes]) {
 		numbers, unit := outcome.SizesOf(a).Range(r.Low, r.High)
 		facts.Add(label, numbers+" "+unit)
 	}
@@ -89,7 +91,7 @@ func writeSteady(l layout.Writer, a *calc.Answer) {
 }
 
 // writeDisk writes the peak of the fullest disk, and what twice the throughput does to it.
-func writeDisk(l layout.Writer, a *calc.Answer) {
+func writeDisk(l layout.Writer, a *core.Answer) {
 	if a.Disk == nil {
 		return
 	}
@@ -108,14 +110,14 @@ func writeDisk(l layout.Writer, a *calc.Answer) {
 }
 
 // writeFigures writes record ages and sizes, and the counts of files and events.
-func writeFigures(l layout.Writer, a *calc.Answer) {
+func writeFigures(l layout.Writer, a *core.Answer) {
 	t := a.Timeline
 	ages, counts := agesOf(a), t.Counts()
 	facts := layout.Facts("Records and segments per partition")
 	if t.Peak().Log.Bytes > 0 {
 		for _, row := range []struct {
 			name string
-			calc.Range[calc.Millis]
+			sim.Range[units.Millis]
 		}{{"Oldest readable record", ages.Readable}, {"Oldest record on disk", ages.OnDisk}} {
 			if !row.Empty() {
 				facts.Add(row.name, ageRange(row.Range))
@@ -132,7 +134,7 @@ func writeFigures(l layout.Writer, a *calc.Answer) {
 	l.Table(facts)
 }
 
-func ageRange(r calc.Range[calc.Millis]) string {
+func ageRange(r sim.Range[units.Millis]) string {
 	low, high := Spans(r.Low, r.High)
 	switch {
 	case low == high:
@@ -144,7 +146,7 @@ func ageRange(r calc.Range[calc.Millis]) string {
 }
 
 // tally formats a count with its reasons.
-func tally(n int64, by calc.Tally) string {
+func tally(n int64, by sim.Tally) string {
 	if len(by) == 0 {
 		return Number(n)
 	}
@@ -159,7 +161,7 @@ func tally(n int64, by calc.Tally) string {
 }
 
 // writeWorstCase writes the upper bound term by term, and the rule-of-thumb formula.
-func writeWorstCase(l layout.Writer, a *calc.Answer) {
+func writeWorstCase(l layout.Writer, a *core.Answer) {
 	bound, t := worstCaseBound(a), layout.Table{Title: "Worst case per partition", Remarks: true}
 	if outcome.KeepsGrowing(a) && bound.OK {
 		t.Title = fmt.Sprintf("Worst case per partition within the simulated %s", format.Horizon(a.Timeline.Until()))
@@ -188,10 +190,10 @@ func writeWorstCase(l layout.Writer, a *calc.Answer) {
 }
 
 // writeChanges writes what each scheduled retention change frees, and when.
-func writeChanges(l layout.Writer, a *calc.Answer) {
+func writeChanges(l layout.Writer, a *core.Answer) {
 	facts := layout.Facts("Retention changes")
 	for _, c := range ChangesOf(a) {
-		facts.Add("At "+clock(c.At, calc.Second, true), settingsText(changedRetention(c.From, c.To)))
+		facts.Add("At "+clock(c.At, units.Second, true), settingsText(changedRetention(c.From, c.To)))
 		facts.Add("", c.Answer.String())
 		for _, s := range c.Steps {
 			facts.Add("  + "+s.In, s.What+".")

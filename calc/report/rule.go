@@ -3,9 +3,10 @@ package report
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // Rule names the class and method of Kafka 4.3.1 that implements a behavior.
@@ -53,9 +54,9 @@ func (r Rule) Name() string { return strings.Replace(string(r), ".", "#", 1) }
 
 // Documentation returns the URL of a topic or broker config in Kafka's documentation, or "" for other
 // settings.
-func Documentation(row *calc.Setting) string {
+func Documentation(row *core.Setting) string {
 	switch {
-	case row.Own, row.Group == calc.Records:
+	case row.Own, row.Group == core.Records:
 		return ""
 	case row.Broker:
 		return "https://kafka.apache.org/documentation/#brokerconfigs_" + row.Key
@@ -64,7 +65,7 @@ func Documentation(row *calc.Setting) string {
 }
 
 // ruleOf returns the rule behind a deletion reason.
-func ruleOf(r calc.Reason) Rule {
+func ruleOf(r sim.Reason) Rule {
 	switch outcome.KeyOf(r) {
 	case "retention.bytes", "local.retention.bytes":
 		return ruleBySize

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // From any time, so many events on or back are those that the timeline lists.
 func TestEventFrom(t *testing.T) {
 	a, _ := run(t, "produce=3MiB/s", "retention.ms=2h", "horizon=1d")
-	var all []calc.Millis
+	var all []units.Millis
 	for e := range a.Timeline.Events(0, a.Timeline.Until()) {
 		all = append(all, e.At)
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sim"
 )
 
@@ -22,14 +22,14 @@ func TestSettledPrefixChangesNothing(t *testing.T) {
 		{"file.delete.delay.ms", "2h", "min.compaction.lag.ms", "1h", "max.compaction.lag.ms", "2h"},
 		{"steps", "12h restart 1min; 15h segment.bytes=3MiB; 20h delete-records 20000"},
 	} {
-		var in calc.Input
+		var in core.Input
 		for pairs := append([]string{
 			"cleanup.policy", "compact", "segment.bytes", "1MiB", "produce", "1/s", "record.key", "8", "record.value", "1000",
 			"log.cleaner.dedupe.buffer.size", "20kB", "horizon", "1d",
 		}, given...); len(pairs) > 0; pairs = pairs[2:] {
 			require.NoError(t, in.Set(pairs[0], pairs[1]))
 		}
-		s, err := calc.NewScenario(in)
+		s, err := core.NewScenario(in)
 		require.NoError(t, err)
 		plan := s.Plan()
 		each, block := sim.NewSimulation(plan), sim.NewSimulation(plan)

@@ -7,7 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CleanerOrder is the sentence that follows [Order] in a trace with a log cleaner.
@@ -16,10 +17,10 @@ const CleanerOrder = " A pass of the log cleaner comes between (1) and (2); each
 
 // Cleaning holds the details of a clean event. An uncleanable event has only Groups.
 type Cleaning struct {
-	Limit, End    calc.Offset
-	Before, After calc.Bytes
+	Limit, End    units.Offset
+	Before, After units.Bytes
 	Read, Kept    int64
-	Groups        []calc.CleanedGroup
+	Groups        []sim.CleanedGroup
 }
 
 // A replay with a log cleaner keeps every batch in memory, and reads every record in each cleaning.
@@ -51,7 +52,7 @@ func hasCleaner(broker Settings) bool {
 
 // configureCleaner returns the cleaner for complete broker settings, or nil. On an error it also
 // returns the key.
-func configureCleaner(broker Settings) (c *calc.CleanerConfig, key string, err error) {
+func configureCleaner(broker Settings) (c *sim.CleanerConfig, key string, err error) {
 	if text, ok := broker.Get(enableKey); ok && text != "true" && text != "false" {
 		return nil, enableKey, errors.New("expected true or false")
 	}
@@ -72,8 +73,8 @@ func configureCleaner(broker Settings) (c *calc.CleanerConfig, key string, err e
 	if !hasCleaner(broker) {
 		return nil, "", nil
 	}
-	const loadFactor = calc.WholeRatio * 9 / 10
-	return &calc.CleanerConfig{Backoff: calc.Millis(numbers[0]), MapKeys: calc.DedupeKeys(calc.Bytes(numbers[1]), loadFactor)}, "", nil
+	const loadFactor = sim.WholeRatio * 9 / 10
+	return &sim.CleanerConfig{Backoff: units.Millis(numbers[0]), MapKeys: sim.DedupeKeys(units.Bytes(numbers[1]), loadFactor)}, "", nil
 }
 
 // checkCleanerLoad rejects a scenario that has too many records for a replay with a cleaner.
@@ -86,7 +87,7 @@ func checkCleanerLoad(t *Trace) error {
 	}
 	var batches, records int64
 	for i := range t.Steps {
-		a, ok := t.Steps[i].Do.(calc.Append)
+		a, ok := t.Steps[i].Do.(sim.Append)
 		if !ok || t.Steps[i].At > t.Until {
 			continue
 		}
@@ -121,13 +122,13 @@ func (d *decoder) cleaningField(e *Event, key string) bool {
 	number := func() int64 { return d.Number(0, math.MaxInt64) }
 	switch key {
 	case "limit":
-		c.Limit = calc.Offset(number())
+		c.Limit = units.Offset(number())
 	case "end":
-		c.End = calc.Offset(number())
+		c.End = units.Offset(number())
 	case "before":
-		c.Before = calc.Bytes(number())
+		c.Before = units.Bytes(number())
 	case "after":
-		c.After = calc.Bytes(number())
+		c.After = units.Bytes(number())
 	case "read":
 		c.Read = number()
 	case "kept":
@@ -139,8 +140,8 @@ func (d *decoder) cleaningField(e *Event, key string) bool {
 				d.Fail("expected %d numbers", 4)
 				return
 			}
-			c.Groups = append(c.Groups, calc.CleanedGroup{
-				Base: calc.Offset(row[0]), Segments: int(min(row[1], math.MaxInt32)), Before: calc.Bytes(row[2]), After: calc.Bytes(row[3]),
+			c.Groups = append(c.Groups, sim.CleanedGroup{
+				Base: units.Offset(row[0]), Segments: int(min(row[1], math.MaxInt32)), Before: units.Bytes(row[2]), After: units.Bytes(row[3]),
 			})
 		})
 	default:
@@ -156,7 +157,7 @@ func (e *Event) appendCleaning(b []byte) []byte {
 	if c == nil {
 		return b
 	}
-	if e.Kind == calc.Cleaned.String() {
+	if e.Kind == sim.Cleaned.String() {
 		b = appendField(appendField(b, `,"limit":`, c.Limit), `,"end":`, c.End)
 		b = appendField(appendField(b, `,"before":`, c.Before), `,"after":`, c.After)
 		b = appendField(appendField(b, `,"read":`, c.Read), `,"kept":`, c.Kept)

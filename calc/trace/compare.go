@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Difference is one value in which two traces differ.
 type Difference struct {
-	T     calc.Millis
+	T     units.Millis
 	Place string // "events[12] roll", "samples[3] periodic", "topic"
 	What  string // the field or file: "log_end", "segment 2000 .index", "base"
 	Want  string // as Kafka recorded it, or "nothing"
@@ -60,7 +60,7 @@ func compare(want, got *Trace, anyBlocks bool) []Difference {
 type comparison struct {
 	anyBlocks bool // do not compare allocated bytes
 	found     []Difference
-	t         calc.Millis
+	t         units.Millis
 	place     string
 }
 
@@ -208,14 +208,14 @@ func (c *comparison) sample(i int, want, got *Sample) {
 // Properties of ext4's extent tree.
 const (
 	// An inode holds four extents of up to 128 MiB each. A larger file needs an extra block for its extents.
-	inodeExtents calc.Bytes = 4 * 128 << 20
-	extentBlock  calc.Bytes = 4096
+	inodeExtents units.Bytes = 4 * 128 << 20
+	extentBlock  units.Bytes = 4096
 )
 
 // extentBlocks reports whether ext4's extent blocks can explain why Kafka's files use excess more bytes than computed.
 // Each .log above [inodeExtents] may need one, depending on how the disk was filled. If the trace omits the sample's
 // rows, the computed rows supply the file sizes.
-func extentBlocks(excess calc.Bytes, want, got *Sample) bool {
+func extentBlocks(excess units.Bytes, want, got *Sample) bool {
 	if excess <= 0 || excess%extentBlock != 0 {
 		return excess == 0
 	}
@@ -223,10 +223,10 @@ func extentBlocks(excess calc.Bytes, want, got *Sample) bool {
 	if !want.HasRows {
 		sample = got
 	}
-	var most calc.Bytes
+	var most units.Bytes
 	for _, rows := range [][]Row{sample.Segments, sample.Deleted} {
 		for _, row := range rows {
-			if calc.Bytes(row[1]) > inodeExtents {
+			if units.Bytes(row[1]) > inodeExtents {
 				most += extentBlock
 			}
 		}

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Each kind of difference is reported exactly once, and nothing else is.
@@ -24,7 +25,7 @@ func TestCompareFindsEachMutation(t *testing.T) {
 		{"topic", plain, func(x *Trace) { x.Topic[0].Text = "7" }, `t=0 scenario topic segment.bytes: want "1048576", got "7"`},
 		{"topic missing", plain, func(x *Trace) { x.Topic = x.Topic[1:] }, `t=0 scenario topic segment.bytes: want "1048576", got nothing`},
 		{"broker", plain, func(x *Trace) { x.Broker[1].Text = "7" }, `t=0 scenario broker log.initial.task.delay.ms: want "30000", got "7"`},
-		{"step", plain, func(x *Trace) { x.Steps[1].Do = calc.Restart{Down: 7} },
+		{"step", plain, func(x *Trace) { x.Steps[1].Do = sim.Restart{Down: 7} },
 			`t=250000 steps[1]: want {"at":250000,"restart":{"down_ms":10000,"clean":true}}, got {"at":250000,"restart":{"down_ms":7,"clean":true}}`},
 		{"step missing", plain, func(x *Trace) { x.Steps = without(x.Steps, 2) },
 			`t=260000 steps[2]: want {"at":260000,"append":{"every":1000,"count":240,"records":10,"key":10,"value":1000,"batch":10251,"timestamp":"append","role":"leader"}}, got nothing`},
@@ -130,7 +131,7 @@ func TestCompareWithoutRows(t *testing.T) {
 func TestCompareExtentBlocks(t *testing.T) {
 	const large, small = 512<<20 + 1, 512 << 20
 	tests := []struct {
-		excess         calc.Bytes
+		excess         units.Bytes
 		large, deleted int
 		ok             bool
 	}{

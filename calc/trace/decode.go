@@ -6,8 +6,9 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Limits of [Decode].
@@ -132,7 +133,7 @@ func (d *decoder) require(given map[string]bool, keys ...string) {
 	}
 }
 
-func (d *decoder) millis(least, most int64) calc.Millis { return calc.Millis(d.Number(least, most)) }
+func (d *decoder) millis(least, most int64) units.Millis { return units.Millis(d.Number(least, most)) }
 
 func (d *decoder) name() string {
 	name := d.Text()
@@ -197,22 +198,22 @@ func (d *decoder) step() Step {
 			d.append(&s)
 		case "configure":
 			s.Changed = d.settings()
-			s.Do = calc.Configure{} // [complete] fills it in
+			s.Do = sim.Configure{} // [complete] fills it in
 		case "delete_records":
-			s.Do = calc.DeleteRecords{Before: calc.Offset(d.only("before"))}
+			s.Do = sim.DeleteRecords{Before: units.Offset(d.only("before"))}
 		case "restart":
 			s.Do = d.restart()
 		case "high_watermark":
 			s.Do = d.highWatermark()
 		case "copied_to":
-			s.Do = calc.CopiedTo{Offset: calc.Offset(d.Number(0, math.MaxInt64))}
+			s.Do = sim.CopiedTo{Offset: units.Offset(d.Number(0, math.MaxInt64))}
 		case "copy_every":
-			s.Do = calc.CopyEvery{Period: d.millis(0, math.MaxInt64)}
+			s.Do = sim.CopyEvery{Period: d.millis(0, math.MaxInt64)}
 		case "delete_topic":
 			if !d.Word("true") {
 				d.Fail("expected true")
 			}
-			s.Do = calc.DeleteTopic{}
+			s.Do = sim.DeleteTopic{}
 		default:
 			return false
 		}
@@ -241,8 +242,8 @@ func (d *decoder) only(field string) (n int64) {
 	return n
 }
 
-func (d *decoder) restart() calc.Restart {
-	var r calc.Restart
+func (d *decoder) restart() sim.Restart {
+	var r sim.Restart
 	given := false
 	d.Object(func(key string) bool {
 		switch key {
@@ -264,29 +265,29 @@ func (d *decoder) restart() calc.Restart {
 	return r
 }
 
-// The special offsets of [calc.HighWatermark].
+// The special offsets of [sim.HighWatermark].
 const (
 	followLogEnd = -1
 	freezeHere   = -2
 )
 
-func (d *decoder) highWatermark() calc.HighWatermark {
+func (d *decoder) highWatermark() sim.HighWatermark {
 	if d.Peek() != '"' {
-		return calc.HighWatermark{Offset: calc.Offset(d.Number(0, math.MaxInt64))}
+		return sim.HighWatermark{Offset: units.Offset(d.Number(0, math.MaxInt64))}
 	}
 	switch d.Text() {
 	case "follow":
-		return calc.HighWatermark{Offset: followLogEnd}
+		return sim.HighWatermark{Offset: followLogEnd}
 	case "freeze":
-		return calc.HighWatermark{Offset: freezeHere}
+		return sim.HighWatermark{Offset: freezeHere}
 	}
 	d.Fail("expected \"follow\", \"freeze\" or an offset")
-	return calc.HighWatermark{}
+	return sim.HighWatermark{}
 }
 
 // append reads a run of append calls. If the file states no batch sizes, they are calculated from the records.
 func (d *decoder) append(s *Step) {
-	a := calc.Append{Count: 1, IntervalDen: 1, Records: 1, Batches: 1, Offset: -1, Producer: -1, Producers: 1}
+	a := sim.Append{Count: 1, IntervalDen: 1, Records: 1, Batches: 1, Offset: -1, Producer: -1, Producers: 1}
 	s.Key = -1
 	every, values := false, false
 	var stated []int64
@@ -309,7 +310,7 @@ func (d *decoder) append(s *Step) {
 			values = true
 			s.Values = d.numbers(-1, math.MaxInt32)
 		case "batch":
-			stated = d.numbers(int64(calc.BatchHeader), maxCall)
+			stated = d.numbers(int64(sim.BatchHeader), maxCall)
 		case "timestamp":
 			a.Timestamp = d.timestamp()
 		case "spread":
@@ -323,7 +324,7 @@ func (d *decoder) append(s *Step) {
 		case "producers":
 			a.Producers = d.Number(1, math.MaxInt32)
 		case "offset":
-			a.Offset = calc.Offset(d.Number(-1, math.MaxInt64))
+			a.Offset = units.Offset(d.Number(-1, math.MaxInt64))
 		default:
 			return false
 		}
@@ -346,10 +347,10 @@ func (d *decoder) append(s *Step) {
 	if d.Err != nil {
 		return
 	}
-	sizes := make([]calc.Bytes, len(s.Values))
+	sizes := make([]units.Bytes, len(s.Values))
 	for i := range sizes {
 		if stated != nil {
-			sizes[i] = calc.Bytes(stated[i])
+			sizes[i] = units.Bytes(stated[i])
 		} else {
 			sizes[i] = batchBytes(&a, s.Key, s.Values[i])
 		}
@@ -367,12 +368,12 @@ func (d *decoder) append(s *Step) {
 
 // batchBytes returns the size of a batch as the producer sends it. Without timestamps, all records have the timestamp
 // -1.
-func batchBytes(a *calc.Append, key, value int64) calc.Bytes {
+func batchBytes(a *sim.Append, key, value int64) units.Bytes {
 	spread := a.Spread
-	if a.Timestamp.Kind == calc.AbsentTimestamp {
+	if a.Timestamp.Kind == sim.AbsentTimestamp {
 		spread = 0
 	}
-	return calc.RecordShape{Key: calc.Bytes(key), Value: calc.Bytes(value)}.BatchBytes(a.Records, spread)
+	return sim.RecordShape{Key: units.Bytes(key), Value: units.Bytes(value)}.BatchBytes(a.Records, spread)
 }
 
 func (d *decoder) role() (follower bool) {
@@ -387,13 +388,13 @@ func (d *decoder) role() (follower bool) {
 }
 
 // timestamp reads "append", "none", {"fixed": x}, {"shift": x}, {"shift": [x, …]} or {"from": x, "step": y}.
-func (d *decoder) timestamp() calc.Timestamp {
-	var t calc.Timestamp
+func (d *decoder) timestamp() sim.Timestamp {
+	var t sim.Timestamp
 	if d.Peek() == '"' {
 		switch d.Text() {
 		case "append":
 		case "none":
-			t.Kind = calc.AbsentTimestamp
+			t.Kind = sim.AbsentTimestamp
 		default:
 			d.Fail("expected \"append\", \"none\" or an object")
 		}
@@ -403,19 +404,19 @@ func (d *decoder) timestamp() calc.Timestamp {
 	d.Object(func(key string) bool {
 		switch key {
 		case "fixed", "from":
-			t.Kind = calc.FixedTimestamp
+			t.Kind = sim.FixedTimestamp
 			t.From = d.millis(math.MinInt64, math.MaxInt64)
 		case "step":
 			t.Step = d.millis(math.MinInt64, math.MaxInt64)
 		case "shift":
 			shifts := d.numbers(math.MinInt64, math.MaxInt64)
 			if len(shifts) == 1 {
-				t.Shift = calc.Millis(shifts[0])
+				t.Shift = units.Millis(shifts[0])
 				break
 			}
-			t.Kind = calc.CycledTimestamp
+			t.Kind = sim.CycledTimestamp
 			for _, shift := range shifts {
-				t.Shifts = append(t.Shifts, calc.Millis(shift))
+				t.Shifts = append(t.Shifts, units.Millis(shift))
 			}
 		default:
 			return false
@@ -448,7 +449,7 @@ func (d *decoder) event() Event {
 			}
 		case "base":
 			e.HasBase = true
-			e.Base = calc.Offset(d.Number(0, math.MaxInt64))
+			e.Base = units.Offset(d.Number(0, math.MaxInt64))
 		case "reason":
 			e.Reason = d.Text()
 		default:
@@ -478,19 +479,19 @@ func (d *decoder) sample() Sample {
 				d.Fail("unknown sample kind %q", strictjson.Shorten(s.Why))
 			}
 		case "log_start":
-			s.LogStart = calc.Offset(d.Number(0, math.MaxInt64))
+			s.LogStart = units.Offset(d.Number(0, math.MaxInt64))
 		case "local_start":
-			s.LocalStart = calc.Offset(d.Number(0, math.MaxInt64))
+			s.LocalStart = units.Offset(d.Number(0, math.MaxInt64))
 		case "log_end":
-			s.LogEnd = calc.Offset(d.Number(0, math.MaxInt64))
+			s.LogEnd = units.Offset(d.Number(0, math.MaxInt64))
 		case "size":
-			s.Size = calc.Bytes(d.Number(0, math.MaxInt64))
+			s.Size = units.Bytes(d.Number(0, math.MaxInt64))
 		case "apparent":
-			s.Apparent = calc.Bytes(d.Number(0, math.MaxInt64))
+			s.Apparent = units.Bytes(d.Number(0, math.MaxInt64))
 		case "allocated":
-			s.Allocated = calc.Bytes(d.Number(0, math.MaxInt64))
+			s.Allocated = units.Bytes(d.Number(0, math.MaxInt64))
 		case "unlinked":
-			s.Unlinked = calc.Bytes(d.Number(0, math.MaxInt64))
+			s.Unlinked = units.Bytes(d.Number(0, math.MaxInt64))
 		case "segments":
 			s.Segments = d.rows()
 		case "deleted":
@@ -538,7 +539,7 @@ func (d *decoder) rows() []Row {
 func (d *decoder) files() []File {
 	var files []File
 	d.Object(func(name string) bool {
-		files = append(files, File{name, calc.Bytes(d.Number(0, math.MaxInt64))})
+		files = append(files, File{name, units.Bytes(d.Number(0, math.MaxInt64))})
 		return true
 	})
 	return files
@@ -548,7 +549,7 @@ func (d *decoder) files() []File {
 // never finish.
 func complete(t *Trace) error {
 	t.Topic, t.Broker = filledTopic(t.Topic, hasCleaner(t.Broker)), filledBroker(t.Broker)
-	t.Log, t.Server = calc.DefaultLogConfig(), calc.DefaultBrokerConfig()
+	t.Log, t.Server = sim.DefaultLogConfig(), sim.DefaultBrokerConfig()
 	if key, err := configureLog(&t.Log, t.Topic); err != nil {
 		return &Error{Place: "topic." + key, Problem: err.Error()}
 	}
@@ -563,7 +564,7 @@ func complete(t *Trace) error {
 		return err
 	}
 	log := t.Log
-	var last, down calc.Millis
+	var last, down units.Millis
 	deleted := false
 	var offsets int64
 	for i := range t.Steps {
@@ -573,7 +574,7 @@ func complete(t *Trace) error {
 			return &Error{Place: place + ".at", Problem: fmt.Sprintf("steps must be in time order, %d comes after %d", step.At, last)}
 		}
 		last = step.At
-		_, appends := step.Do.(calc.Append)
+		_, appends := step.Do.(sim.Append)
 		switch {
 		case step.At > t.Until && t.KafkaVersion == "":
 			return &Error{Place: place + ".at", Problem: fmt.Sprintf("%d is after the end at %d", step.At, t.Until)}
@@ -583,25 +584,25 @@ func complete(t *Trace) error {
 			return &Error{Place: place, Problem: fmt.Sprintf("the broker is down until %d", down)}
 		}
 		switch do := step.Do.(type) {
-		case calc.Configure:
+		case sim.Configure:
 			place += ".configure"
 			if key, err := configureLog(&log, step.Changed); err != nil {
 				return &Error{Place: place + "." + key, Problem: err.Error()}
 			}
-			step.Do = calc.Configure{Log: log}
-		case calc.Append:
+			step.Do = sim.Configure{Log: log}
+		case sim.Append:
 			if problem := checkAppend(&do, step.At, t, &offsets); problem != "" {
 				return &Error{Place: place + ".append", Problem: problem}
 			}
-		case calc.Restart:
+		case sim.Restart:
 			// A trace that stopped early still lists the steps that were not replayed.
-			if do.Down > calc.Never-1-step.At || step.At <= t.Until && do.Down > t.Until-step.At {
+			if do.Down > units.Never-1-step.At || step.At <= t.Until && do.Down > t.Until-step.At {
 				return &Error{Place: place + ".restart.down_ms", Problem: fmt.Sprintf("%d ms ends after until_ms", do.Down)}
 			}
 			down = step.At + do.Down
-		case calc.DeleteTopic:
+		case sim.DeleteTopic:
 			deleted = true
-		case calc.CopyEvery:
+		case sim.CopyEvery:
 			if do.Period > 0 && t.Until/do.Period > maxRepeats {
 				return &Error{Place: place + ".copy_every", Problem: tooOften(t.Until, do.Period, maxRepeats)}
 			}
@@ -615,7 +616,7 @@ func complete(t *Trace) error {
 
 // bounded checks that periodic tasks and samples stay within their limits.
 func bounded(t *Trace) error {
-	if t.Until > calc.Never-1-t.Epoch {
+	if t.Until > units.Never-1-t.Epoch {
 		return &Error{Place: "until_ms", Problem: "is too large: the end time overflows 64 bits"}
 	}
 	if t.SampleEvery > 0 && t.Until/t.SampleEvery > maxSamples {
@@ -630,12 +631,12 @@ func bounded(t *Trace) error {
 	return nil
 }
 
-func tooOften(until, period calc.Millis, most int64) string {
+func tooOften(until, period units.Millis, most int64) string {
 	return fmt.Sprintf("an interval of %d ms repeats %d times in %d ms; the maximum is %d times", period, until/period, until, most)
 }
 
 // checkAppend returns the problem with a run of appends, or "". It adds the offsets that the run may use to offsets.
-func checkAppend(a *calc.Append, at calc.Millis, t *Trace, offsets *int64) string {
+func checkAppend(a *sim.Append, at units.Millis, t *Trace, offsets *int64) string {
 	if a.IntervalNum > 0 && a.Count-1 > (math.MaxInt64-int64(at))/a.IntervalNum {
 		return "the time of the last call overflows 64 bits"
 	}
@@ -654,16 +655,16 @@ func checkAppend(a *calc.Append, at calc.Millis, t *Trace, offsets *int64) strin
 }
 
 // largestCall returns the size of the largest call, which is the largest sum of Batches consecutive batches.
-func largestCall(a *calc.Append) calc.Bytes {
+func largestCall(a *sim.Append) units.Bytes {
 	n := int64(len(a.Cycle))
 	if n == 0 {
-		return a.Batch * calc.Bytes(a.Batches)
+		return a.Batch * units.Bytes(a.Batches)
 	}
-	var whole calc.Bytes
+	var whole units.Bytes
 	for _, size := range a.Cycle {
 		whole += size
 	}
-	window := calc.Bytes(0)
+	window := units.Bytes(0)
 	for i := range a.Batches % n {
 		window += a.Cycle[i]
 	}
@@ -672,11 +673,11 @@ func largestCall(a *calc.Append) calc.Bytes {
 		window += a.Cycle[(i+a.Batches)%n] - a.Cycle[i]
 		largest = max(largest, window)
 	}
-	return whole*calc.Bytes(a.Batches/n) + largest
+	return whole*units.Bytes(a.Batches/n) + largest
 }
 
 // checkTimestamps returns a problem if a batch before the end has a timestamp that Kafka cannot store, or else "".
-func checkTimestamps(a *calc.Append, at calc.Millis, t *Trace) string {
+func checkTimestamps(a *sim.Append, at units.Millis, t *Trace) string {
 	if at > t.Until {
 		return ""
 	}
@@ -684,10 +685,10 @@ func checkTimestamps(a *calc.Append, at calc.Millis, t *Trace) string {
 	if a.IntervalNum > 0 {
 		calls = min(calls, int64(t.Until-at)/a.IntervalNum+1)
 	}
-	call := func(i int64) calc.Millis { return t.Epoch + at + calc.Millis(i*a.IntervalNum) }
+	call := func(i int64) units.Millis { return t.Epoch + at + units.Millis(i*a.IntervalNum) }
 	first, last := call(0), call(calls-1)
-	records := a.Spread * calc.Millis(a.Records-1)
-	fits := func(base, shift calc.Millis) bool {
+	records := a.Spread * units.Millis(a.Records-1)
+	fits := func(base, shift units.Millis) bool {
 		sum := base + shift
 		if (sum < base) != (shift < 0) {
 			return false
@@ -696,11 +697,11 @@ func checkTimestamps(a *calc.Append, at calc.Millis, t *Trace) string {
 	}
 	const problem = "batch %d gets the timestamp %d%+d; it must be at least -1 and fit in 64 bits"
 	switch a.Timestamp.Kind {
-	case calc.AppendTimestamp:
+	case sim.AppendTimestamp:
 		if !fits(first, a.Timestamp.Shift) || !fits(last, a.Timestamp.Shift) {
 			return fmt.Sprintf(problem, 0, first, a.Timestamp.Shift)
 		}
-	case calc.CycledTimestamp:
+	case sim.CycledTimestamp:
 		n := int64(len(a.Timestamp.Shifts))
 		for i, shift := range a.Timestamp.Shifts {
 			i := int64(i)
@@ -712,7 +713,7 @@ func checkTimestamps(a *calc.Append, at calc.Millis, t *Trace) string {
 				return fmt.Sprintf(problem, i, call(i/a.Batches), shift)
 			}
 		}
-	case calc.FixedTimestamp:
+	case sim.FixedTimestamp:
 		end := calls*a.Batches - 1
 		step := int64(a.Timestamp.Step)
 		if end > 0 && (step > math.MaxInt64/2/end || step < -math.MaxInt64/2/end) {
@@ -721,7 +722,7 @@ func checkTimestamps(a *calc.Append, at calc.Millis, t *Trace) string {
 		if !fits(t.Epoch, a.Timestamp.From) {
 			return fmt.Sprintf(problem, 0, t.Epoch, a.Timestamp.From)
 		}
-		if start := t.Epoch + a.Timestamp.From; !fits(start, calc.Millis(step*end)) {
+		if start := t.Epoch + a.Timestamp.From; !fits(start, units.Millis(step*end)) {
 			return fmt.Sprintf(problem, end, start, step*end)
 		}
 	}

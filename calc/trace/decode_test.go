@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // document returns a scenario with some fields replaced. The value "" omits a field.
@@ -209,7 +210,7 @@ func manySettings(n int) string {
 // Decode fills in the defaults that FORMAT.md documents.
 func TestDecodeDefaults(t *testing.T) {
 	got := decode(t, []byte(steps(`{"at": 5, "append": {"value": 10}}`)))
-	if got.Log != calc.DefaultLogConfig() || got.Server != calc.DefaultBrokerConfig() {
+	if got.Log != sim.DefaultLogConfig() || got.Server != sim.DefaultBrokerConfig() {
 		t.Errorf("settings are not Kafka's defaults: %+v, %+v", got.Log, got.Server)
 	}
 	if got.Epoch != 1_700_000_000_000 || got.SampleEvery != 0 || got.StopAfterEvents >= 0 || got.RowLimit >= 0 {
@@ -229,14 +230,14 @@ func TestDecodeConfigure(t *testing.T) {
 	got := decode(t, []byte(steps(
 		`{"at": 1, "configure": {"segment.bytes": 100, "preallocate": true}}`,
 		`{"at": 2, "configure": {"segment.bytes": "200", "flush.ms": 7}}`)))
-	want := calc.DefaultLogConfig()
+	want := sim.DefaultLogConfig()
 	want.Preallocate = true
 	want.SegmentBytes = 100
-	if log := got.Steps[0].Do.(calc.Configure).Log; log != want {
+	if log := got.Steps[0].Do.(sim.Configure).Log; log != want {
 		t.Errorf("\n got %+v\nwant %+v", log, want)
 	}
 	want.SegmentBytes = 200
-	if log := got.Steps[1].Do.(calc.Configure).Log; log != want {
+	if log := got.Steps[1].Do.(sim.Configure).Log; log != want {
 		t.Errorf("\n got %+v\nwant %+v", log, want)
 	}
 	if changed := string(got.Steps[1].appendJSON(nil)); changed != `{"at":2,"configure":{"segment.bytes":200,"flush.ms":7}}` {
@@ -280,8 +281,8 @@ func TestTextRoundTrip(t *testing.T) {
 }
 
 func TestParseVersion(t *testing.T) {
-	for text, want := range map[string]calc.Version{
-		"4.3.1": 40301, "4.4.0": calc.V4_4, "3.9": 30900, "4.4.0-SNAPSHOT": 40400, "2.8.2": 20802,
+	for text, want := range map[string]units.Version{
+		"4.3.1": 40301, "4.4.0": units.V4_4, "3.9": 30900, "4.4.0-SNAPSHOT": 40400, "2.8.2": 20802,
 		"": 0, "4": 0, "4.3.1.2": 0, "4..1": 0, "4.x.1": 0, "4.100.1": 0, "-4.3.1": 0,
 	} {
 		if got, ok := parseVersion(text); got != want && ok || ok != (want != 0) {

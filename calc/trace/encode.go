@@ -3,7 +3,7 @@ package trace
 import (
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // AppendJSON appends the trace in the recorder's format: the same keys in the same order, and one line per step, event
@@ -79,19 +79,19 @@ func appendLines[T any](b []byte, items []T, appendItem func(*T, []byte) []byte)
 func (s *Step) appendJSON(b []byte) []byte {
 	b = appendField(b, `{"at":`, s.At)
 	switch do := s.Do.(type) {
-	case calc.Append:
+	case sim.Append:
 		b = append(b, `,"append":`...)
 		b = s.appendAppend(b, &do)
-	case calc.Configure:
+	case sim.Configure:
 		b = append(b, `,"configure":`...)
 		b = appendSettings(b, s.Changed, "")
-	case calc.DeleteRecords:
+	case sim.DeleteRecords:
 		b = appendField(b, `,"delete_records":{"before":`, do.Before)
 		b = append(b, '}')
-	case calc.Restart:
+	case sim.Restart:
 		b = appendField(b, `,"restart":{"down_ms":`, do.Down)
 		b = append(b, `,"clean":true}`...)
-	case calc.HighWatermark:
+	case sim.HighWatermark:
 		switch do.Offset {
 		case followLogEnd:
 			b = append(b, `,"high_watermark":"follow"`...)
@@ -100,17 +100,17 @@ func (s *Step) appendJSON(b []byte) []byte {
 		default:
 			b = appendField(b, `,"high_watermark":`, do.Offset)
 		}
-	case calc.CopiedTo:
+	case sim.CopiedTo:
 		b = appendField(b, `,"copied_to":`, do.Offset)
-	case calc.CopyEvery:
+	case sim.CopyEvery:
 		b = appendField(b, `,"copy_every":`, do.Period)
-	case calc.DeleteTopic:
+	case sim.DeleteTopic:
 		b = append(b, `,"delete_topic":true`...)
 	}
 	return append(b, '}')
 }
 
-func (s *Step) appendAppend(b []byte, a *calc.Append) []byte {
+func (s *Step) appendAppend(b []byte, a *sim.Append) []byte {
 	b = appendField(b, `{"every":`, a.IntervalNum)
 	b = appendField(b, `,"count":`, a.Count)
 	b = appendField(b, `,"records":`, a.Records)
@@ -152,15 +152,15 @@ func (s *Step) appendAppend(b []byte, a *calc.Append) []byte {
 	return append(b, '}')
 }
 
-func appendTimestamp(b []byte, t *calc.Timestamp) []byte {
+func appendTimestamp(b []byte, t *sim.Timestamp) []byte {
 	switch {
-	case t.Kind == calc.AbsentTimestamp:
+	case t.Kind == sim.AbsentTimestamp:
 		return append(b, `"none"`...)
-	case t.Kind == calc.AppendTimestamp && t.Shift == 0:
+	case t.Kind == sim.AppendTimestamp && t.Shift == 0:
 		return append(b, `"append"`...)
-	case t.Kind == calc.AppendTimestamp:
+	case t.Kind == sim.AppendTimestamp:
 		b = appendField(b, `{"shift":`, t.Shift)
-	case t.Kind == calc.CycledTimestamp:
+	case t.Kind == sim.CycledTimestamp:
 		b = append(b, `{"shift":`...)
 		b = appendNumbers(b, t.Shifts)
 	case t.Step == 0:

@@ -3,7 +3,7 @@ package trace
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // Ignored returns the topic and broker keys, including changed ones, that the model does not know. A replay ignores
@@ -19,7 +19,7 @@ func (s *Setup) Ignored() []string {
 		}
 	}
 	topic := func(setting *Setting) bool {
-		var scratch calc.LogConfig
+		var scratch sim.LogConfig
 		known, _ := scratch.Set(setting.Key, setting.Text)
 		return known
 	}

@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Generate returns a random scenario: a topic whose settings are close to each other's boundaries, one to five runs of
@@ -51,10 +52,10 @@ type generator struct {
 }
 
 const (
-	second = int64(calc.Second)
-	minute = int64(calc.Minute)
-	hour   = int64(calc.Hour)
-	day    = int64(calc.Day)
+	second = int64(units.Second)
+	minute = int64(units.Minute)
+	hour   = int64(units.Hour)
+	day    = int64(units.Day)
 )
 
 // shape draws the parameters that all other values depend on.
@@ -168,45 +169,45 @@ func (g *generator) deleteDelay() int64 {
 	return g.pick(just(4, minute), just(2, 0), just(1, 1), just(2, g.check), just(2, g.check/2), just(2, g.check*3+1))
 }
 
-func (g *generator) timestamp() calc.Timestamp {
+func (g *generator) timestamp() sim.Timestamp {
 	far := max(2, g.span)
 	most := far
 	if !g.ahead && !g.chance(80) {
 		most = min(far, hour)
 	}
 	past := -min(far*3, defaultNow/2)
-	millis := func() calc.Millis { return calc.Millis(g.between(past, most)) }
-	t := calc.Timestamp{}
+	millis := func() units.Millis { return units.Millis(g.between(past, most)) }
+	t := sim.Timestamp{}
 	switch g.weighted(9, 2, 2, 2, 3, 2) {
 	case 0:
 	case 1:
-		t.Kind = calc.AbsentTimestamp
+		t.Kind = sim.AbsentTimestamp
 	case 2:
-		t.Kind = calc.FixedTimestamp
+		t.Kind = sim.FixedTimestamp
 		if g.chance(500) {
 			t.From = millis()
 		}
 	case 3:
 		t.Shift = millis()
 		if g.chance(200) { // at the edge of message.timestamp.after.max.ms
-			t.Shift = calc.Millis(hour + g.one(-1, 0, 1))
+			t.Shift = units.Millis(hour + g.one(-1, 0, 1))
 		}
 	case 4:
-		t.Kind = calc.CycledTimestamp
+		t.Kind = sim.CycledTimestamp
 		for range g.between(2, 9) {
-			shift := calc.Millis(0)
+			shift := units.Millis(0)
 			switch g.below(4) {
 			case 0:
 				shift = millis()
 			case 1:
-				shift = -calc.Millis(g.period)
+				shift = -units.Millis(g.period)
 			}
 			t.Shifts = append(t.Shifts, shift)
 		}
 	case 5:
-		t.Kind = calc.FixedTimestamp
-		t.From = calc.Millis(g.between(past, 0))
-		t.Step = calc.Millis(g.one(0, 1, g.period, g.between(1, g.period*3), -g.between(1, g.period)))
+		t.Kind = sim.FixedTimestamp
+		t.From = units.Millis(g.between(past, 0))
+		t.Step = units.Millis(g.one(0, 1, g.period, g.between(1, g.period*3), -g.between(1, g.period)))
 	}
 	return t
 }
@@ -232,12 +233,12 @@ func (g *generator) row(at, count, every int64) Step {
 			values = append(values, value())
 		}
 	}
-	a := calc.Append{
+	a := sim.Append{
 		Count: count, IntervalNum: every, IntervalDen: 1, Records: records, Batches: 1,
 		Timestamp: g.timestamp(), Offset: -1, Producer: -1, Producers: 1,
 	}
 	if g.chance(200) {
-		a.Spread = calc.Millis(g.one(1, 63, 64, 65, g.period))
+		a.Spread = units.Millis(g.one(1, 63, 64, 65, g.period))
 	}
 	if g.chance(400) {
 		a.Follower = true
@@ -255,8 +256,8 @@ func (g *generator) row(at, count, every int64) Step {
 }
 
 // appendStep returns a step of append calls, with batch sizes calculated from the records.
-func appendStep(at int64, a calc.Append, key int64, values []int64) Step {
-	sizes := make([]calc.Bytes, len(values))
+func appendStep(at int64, a sim.Append, key int64, values []int64) Step {
+	sizes := make([]units.Bytes, len(values))
 	for i, value := range values {
 		sizes[i] = batchBytes(&a, key, value)
 	}
@@ -265,7 +266,7 @@ func appendStep(at int64, a calc.Append, key int64, values []int64) Step {
 	} else {
 		a.Cycle = sizes
 	}
-	return Step{Step: calc.Step{At: calc.Millis(at), Do: a}, Key: key, Values: values}
+	return Step{Step: sim.Step{At: units.Millis(at), Do: a}, Key: key, Values: values}
 }
 
 // change draws a setting that changes while the log runs.
@@ -326,7 +327,7 @@ func (g *generator) rows() (steps []Step, last int64) {
 		}
 		step := g.row(at, count, every)
 		steps = append(steps, step)
-		last = max(last, at+every*step.Do.(calc.Append).Count)
+		last = max(last, at+every*step.Do.(sim.Append).Count)
 		at += g.pick(just(5, count*every), just(2, 0), just(1, count*every/2),
 			option{2, func() int64 { return count*every + g.part(g.span, 0, 500) }})
 	}
@@ -339,9 +340,9 @@ func (g *generator) jumps(last int64) []Step {
 	offset := g.end + g.between(0, 10)
 	at := g.one(last, g.between(0, last))
 	for range g.between(2, 4) {
-		steps = append(steps, appendStep(at, calc.Append{
+		steps = append(steps, appendStep(at, sim.Append{
 			Count: 1, IntervalDen: 1, Records: g.between(1, 3), Batches: 1,
-			Follower: true, Offset: calc.Offset(offset), Producer: -1, Producers: 1,
+			Follower: true, Offset: units.Offset(offset), Producer: -1, Producers: 1,
 		}, 1, []int64{10}))
 		offset += g.one(1<<31-3, 1<<31-1, 1<<31, 10)
 	}
@@ -351,7 +352,7 @@ func (g *generator) jumps(last int64) []Step {
 // others draws the steps other than appends, up to the time last.
 func (g *generator) others(last int64) []Step {
 	var steps []Step
-	add := func(perMille, most int64, draw func() (calc.Action, Settings)) {
+	add := func(perMille, most int64, draw func() (sim.Action, Settings)) {
 		if !g.chance(perMille) {
 			return
 		}
@@ -361,18 +362,18 @@ func (g *generator) others(last int64) []Step {
 				at = at / g.period * g.period
 			}
 			do, changed := draw()
-			steps = append(steps, Step{Step: calc.Step{At: calc.Millis(at), Do: do}, Changed: changed})
+			steps = append(steps, Step{Step: sim.Step{At: units.Millis(at), Do: do}, Changed: changed})
 		}
 	}
-	add(350, 3, func() (calc.Action, Settings) { return calc.Configure{}, g.change() })
-	add(250, 3, func() (calc.Action, Settings) {
-		return calc.DeleteRecords{Before: calc.Offset(g.part(g.end, 0, 1000))}, nil
+	add(350, 3, func() (sim.Action, Settings) { return sim.Configure{}, g.change() })
+	add(250, 3, func() (sim.Action, Settings) {
+		return sim.DeleteRecords{Before: units.Offset(g.part(g.end, 0, 1000))}, nil
 	})
-	add(300, 2, func() (calc.Action, Settings) {
-		return calc.Restart{Down: calc.Millis(g.one(0, 1, 10*second, g.period*g.between(1, 5)))}, nil
+	add(300, 2, func() (sim.Action, Settings) {
+		return sim.Restart{Down: units.Millis(g.one(0, 1, 10*second, g.period*g.between(1, 5)))}, nil
 	})
-	add(120, 4, func() (calc.Action, Settings) {
-		return calc.HighWatermark{Offset: calc.Offset(g.one(followLogEnd, freezeHere))}, nil
+	add(120, 4, func() (sim.Action, Settings) {
+		return sim.HighWatermark{Offset: units.Offset(g.one(followLogEnd, freezeHere))}, nil
 	})
 	return steps
 }
@@ -386,7 +387,7 @@ func (g *generator) scenario() Setup {
 	steps = append(steps, g.others(last)...)
 	if g.tiered {
 		period := max(1, g.one(30*second, g.check/3, g.check, g.span/50), g.span/2000)
-		steps = append(steps, Step{Step: calc.Step{Do: calc.CopyEvery{Period: calc.Millis(period)}}})
+		steps = append(steps, Step{Step: sim.Step{Do: sim.CopyEvery{Period: units.Millis(period)}}})
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return int(min(1, max(-1, a.At-b.At))) })
 	steps, down := whileUp(steps)
@@ -396,12 +397,12 @@ func (g *generator) scenario() Setup {
 		option{2, func() int64 { return g.untilEmpty(topic) }})
 	if !g.tiered && g.chance(40) { // the recorder would keep copying
 		deleted := g.one(until, max(last, down))
-		steps = append(steps, Step{Step: calc.Step{At: calc.Millis(deleted), Do: calc.DeleteTopic{}}})
+		steps = append(steps, Step{Step: sim.Step{At: units.Millis(deleted), Do: sim.DeleteTopic{}}})
 		until = deleted + g.one(0, minute-1, minute, 2*minute)
 	}
 	return Setup{
-		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: calc.Millis(until),
-		SampleEvery: calc.Millis(max(1, until/g.between(5, 25))), StopAfterEvents: 250, RowLimit: 1200,
+		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: units.Millis(until),
+		SampleEvery: units.Millis(max(1, until/g.between(5, 25))), StopAfterEvents: 250, RowLimit: 1200,
 	}
 }
 
@@ -420,12 +421,12 @@ func (g *generator) untilEmpty(topic Settings) int64 {
 func whileUp(steps []Step) (kept []Step, down int64) {
 	down = -1
 	for _, step := range steps {
-		_, appends := step.Do.(calc.Append)
+		_, appends := step.Do.(sim.Append)
 		if !appends && int64(step.At) < down {
 			continue
 		}
 		kept = append(kept, step)
-		if restart, ok := step.Do.(calc.Restart); ok {
+		if restart, ok := step.Do.(sim.Restart); ok {
 			down = int64(step.At + restart.Down)
 		}
 	}

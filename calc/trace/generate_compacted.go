@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // GenerateCompacted draws a scenario of a compacted topic, with the log cleaner running. As with
@@ -141,28 +142,28 @@ func (g *compactedGenerator) keys() KeyPattern {
 	return p
 }
 
-func (g *compactedGenerator) timestamp() calc.Timestamp {
+func (g *compactedGenerator) timestamp() sim.Timestamp {
 	switch g.weighted(14, 1, 1, 1, 2) {
 	case 1:
-		return calc.Timestamp{Kind: calc.AbsentTimestamp}
+		return sim.Timestamp{Kind: sim.AbsentTimestamp}
 	case 2:
-		return calc.Timestamp{Shift: calc.Millis(-g.time(6))}
+		return sim.Timestamp{Shift: units.Millis(-g.time(6))}
 	case 3:
-		return calc.Timestamp{Shift: calc.Millis(g.time(3))}
+		return sim.Timestamp{Shift: units.Millis(g.time(3))}
 	case 4:
-		return calc.Timestamp{Kind: calc.CycledTimestamp, Shifts: []calc.Millis{calc.Millis(-g.time(1)), 0, calc.Millis(g.time(1))}}
+		return sim.Timestamp{Kind: sim.CycledTimestamp, Shifts: []units.Millis{units.Millis(-g.time(1)), 0, units.Millis(g.time(1))}}
 	}
-	return calc.Timestamp{}
+	return sim.Timestamp{}
 }
 
 // appends draws a run of count batches. A follower starts at offset, unless that is −1.
 func (g *compactedGenerator) appends(at, count, offset int64) Step {
-	a := calc.Append{
+	a := sim.Append{
 		Count: count, IntervalNum: g.period, IntervalDen: 1, Records: g.one(g.records, g.records, g.between(1, g.records)), Batches: 1,
-		Timestamp: g.timestamp(), Follower: offset >= 0 || g.chance(200), Offset: calc.Offset(offset), Producer: -1, Producers: 1,
+		Timestamp: g.timestamp(), Follower: offset >= 0 || g.chance(200), Offset: units.Offset(offset), Producer: -1, Producers: 1,
 	}
 	if g.chance(300) {
-		a.Spread = calc.Millis(g.one(1, 20, 64, g.period))
+		a.Spread = units.Millis(g.one(1, 20, 64, g.period))
 	}
 	if g.chance(400) {
 		a.Producer, a.Producers = g.between(0, 40), g.one(1, 1, 3, 20)
@@ -189,26 +190,26 @@ func (g *compactedGenerator) appends(at, count, offset int64) Step {
 
 // changes draws the steps other than appends, up to the time last.
 func (g *compactedGenerator) changes(last int64) (steps []Step) {
-	add := func(perMille, most int64, draw func() (calc.Action, Settings)) {
+	add := func(perMille, most int64, draw func() (sim.Action, Settings)) {
 		for n := g.between(1, most); n > 0; n-- {
 			if at := g.between(0, last); g.chance(perMille) {
 				do, changed := draw()
-				steps = append(steps, Step{Step: calc.Step{At: calc.Millis(g.one(at, at/g.backoff*g.backoff)), Do: do}, Changed: changed})
+				steps = append(steps, Step{Step: sim.Step{At: units.Millis(g.one(at, at/g.backoff*g.backoff)), Do: do}, Changed: changed})
 			}
 		}
 	}
-	add(200, 3, func() (calc.Action, Settings) { return calc.Configure{}, g.settings("cleanup.policy") })
-	add(250, 3, func() (calc.Action, Settings) {
-		return calc.Configure{}, g.settings(compactedKeys[g.below(int64(len(compactedKeys)))])
+	add(200, 3, func() (sim.Action, Settings) { return sim.Configure{}, g.settings("cleanup.policy") })
+	add(250, 3, func() (sim.Action, Settings) {
+		return sim.Configure{}, g.settings(compactedKeys[g.below(int64(len(compactedKeys)))])
 	})
-	add(120, 2, func() (calc.Action, Settings) {
-		return calc.DeleteRecords{Before: calc.Offset(g.part(g.end, 0, 600))}, nil
+	add(120, 2, func() (sim.Action, Settings) {
+		return sim.DeleteRecords{Before: units.Offset(g.part(g.end, 0, 600))}, nil
 	})
-	add(150, 2, func() (calc.Action, Settings) { return calc.Restart{Down: calc.Millis(g.one(0, 1, g.time(1)))}, nil })
+	add(150, 2, func() (sim.Action, Settings) { return sim.Restart{Down: units.Millis(g.one(0, 1, g.time(1)))}, nil })
 	if at := g.between(0, last); g.chance(100) {
 		steps = append(steps,
-			Step{Step: calc.Step{At: calc.Millis(at), Do: calc.HighWatermark{Offset: freezeHere}}},
-			Step{Step: calc.Step{At: calc.Millis(min(last, at+g.time(5))), Do: calc.HighWatermark{Offset: followLogEnd}}})
+			Step{Step: sim.Step{At: units.Millis(at), Do: sim.HighWatermark{Offset: freezeHere}}},
+			Step{Step: sim.Step{At: units.Millis(min(last, at+g.time(5))), Do: sim.HighWatermark{Offset: followLogEnd}}})
 	}
 	return steps
 }
@@ -231,7 +232,7 @@ func (g *compactedGenerator) scenario() Setup {
 	}
 	if policy, _ := topic.Get("cleanup.policy"); policy == "delete" {
 		changes = append(changes, Step{
-			Step: calc.Step{At: calc.Millis(g.between(0, last/2)), Do: calc.Configure{}}, Changed: Settings{{"cleanup.policy", "compact,delete"}},
+			Step: sim.Step{At: units.Millis(g.between(0, last/2)), Do: sim.Configure{}}, Changed: Settings{{"cleanup.policy", "compact,delete"}},
 		})
 	}
 	steps = append(steps, changes...)
@@ -239,7 +240,7 @@ func (g *compactedGenerator) scenario() Setup {
 	steps, down := whileUp(steps)
 	until := max(last, down) + g.one(0, 2*g.backoff, g.time(g.segments/2))
 	return Setup{
-		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: calc.Millis(until),
-		SampleEvery: calc.Millis(max(1, until/g.between(4, 12))), StopAfterEvents: 400, RowLimit: 1500,
+		Epoch: defaultNow, Topic: topic, Broker: g.broker(), Steps: steps, Until: units.Millis(until),
+		SampleEvery: units.Millis(max(1, until/g.between(4, 12))), StopAfterEvents: 400, RowLimit: 1500,
 	}
 }

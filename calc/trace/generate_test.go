@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // A generated scenario survives a round trip.
@@ -138,22 +138,22 @@ func TestGenerateCoverage(t *testing.T) {
 
 func stepKind(step Step) string {
 	switch do := step.Do.(type) {
-	case calc.Append:
+	case sim.Append:
 		if do.Follower {
 			return "append follower"
 		}
 		return "append leader"
-	case calc.Configure:
+	case sim.Configure:
 		return "configure"
-	case calc.DeleteRecords:
+	case sim.DeleteRecords:
 		return "delete_records"
-	case calc.Restart:
+	case sim.Restart:
 		return "restart"
-	case calc.HighWatermark:
+	case sim.HighWatermark:
 		return "high_watermark"
-	case calc.CopyEvery:
+	case sim.CopyEvery:
 		return "copy_every"
-	case calc.DeleteTopic:
+	case sim.DeleteTopic:
 		return "delete_topic"
 	}
 	return "other"

@@ -5,7 +5,8 @@ import (
 	"sort"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // KeyPattern says which key each record of an append step has. FORMAT.md defines the patterns.
@@ -62,13 +63,13 @@ func zipfSums(steps []Step) (sums []uint64) {
 }
 
 // contents returns the records of an append step, or nil if the step does not describe them.
-func (s *Step) contents(zipf []uint64) *calc.Contents {
+func (s *Step) contents(zipf []uint64) *sim.Contents {
 	if len(s.Values) == 0 {
 		return nil
 	}
-	c := &calc.Contents{Key: calc.Bytes(s.Key), KeyNumber: s.Keys.numbers(zipf), Tombstones: s.Tombstones}
+	c := &sim.Contents{Key: units.Bytes(s.Key), KeyNumber: s.Keys.numbers(zipf), Tombstones: s.Tombstones}
 	for _, size := range s.Values {
-		c.Values = append(c.Values, calc.Bytes(size))
+		c.Values = append(c.Values, units.Bytes(size))
 	}
 	return c
 }

@@ -3,14 +3,15 @@ package trace
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Replay simulates the steps of a scenario or a trace, and returns the resulting trace. Samples
 // have no rows where those of t have none. It returns an error where Kafka itself fails, and
 // [ErrTooManyCleanings].
 func Replay(t *Trace) (*Trace, error) {
-	r := replay{sim: calc.NewSimulation(t.Plan()), given: t}
+	r := replay{sim: sim.NewSimulation(t.Plan()), given: t}
 	got := *t
 	got.Events, got.Samples = nil, nil
 	r.out = &got
@@ -23,9 +24,9 @@ func Replay(t *Trace) (*Trace, error) {
 
 // replay records the events and samples of a simulation as the recorder does.
 type replay struct {
-	sim        *calc.Simulation
+	sim        *sim.Simulation
 	given, out *Trace
-	nextSample calc.Millis
+	nextSample units.Millis
 	down       bool  // the broker is down
 	cleaned    bool  // the cleaner's current round has cleaned the log
 	work       int64 // see maxCleanerWork
@@ -53,64 +54,64 @@ func (r *replay) play() error {
 }
 
 // after returns the time of the periodic sample that follows the one at t.
-func (r *replay) after(t calc.Millis) calc.Millis {
+func (r *replay) after(t units.Millis) units.Millis {
 	if r.out.SampleEvery == 0 {
-		return calc.Never
+		return units.Never
 	}
 	return t + r.out.SampleEvery
 }
 
 // events records the effects of one step of the simulation.
-func (r *replay) events(events []calc.Event) {
+func (r *replay) events(events []sim.Event) {
 	for _, e := range events {
 		r.out.Events = append(r.out.Events, r.event(e))
 	}
 	switch r.sim.Turn() {
-	case calc.TaskTurn, calc.CallTurn:
+	case sim.TaskTurn, sim.CallTurn:
 		if len(events) > 0 || r.cleaned {
 			r.sample(r.sim.Now(), "events")
 		}
 		r.cleaned = false
-	case calc.CleaningTurn:
+	case sim.CleaningTurn:
 		c := r.sim.LastCleaning()
 		r.cleaned, r.work = true, r.work+c.Read+c.Segments*c.NewSegments
 		if view := r.sim.MidCleaning(); view != nil {
 			r.sampleOf(view, r.sim.Now(), "cleaning")
 		}
-	case calc.StopTurn:
+	case sim.StopTurn:
 		r.down = true
 		r.sample(r.sim.Now(), "events")
-	case calc.StartTurn:
+	case sim.StartTurn:
 		r.down = false
 		for r.nextSample < r.sim.Now() {
 			r.nextSample = r.after(r.nextSample)
 		}
 		r.sample(r.sim.Now(), "step")
-	case calc.OtherTurn:
+	case sim.OtherTurn:
 		r.sample(r.sim.Now(), "step")
 	}
 }
 
 // event converts an event of the simulation. Traces give no reason for a cleaning, or for the
 // removal of the segments that it replaced.
-func (r *replay) event(e calc.Event) Event {
+func (r *replay) event(e sim.Event) Event {
 	out := Event{T: e.At, Kind: e.Kind.String(), Base: max(e.Base, 0), HasBase: e.Base >= 0, Reason: string(e.Reason)}
 	switch {
-	case e.Kind == calc.Cleaned:
+	case e.Kind == sim.Cleaned:
 		c := r.sim.LastCleaning()
 		out.Reason, out.Cleaning = "", &Cleaning{c.Limit, c.End, c.Before, c.After, c.Read, c.Kept, r.sim.CleanedGroups()}
-	case e.Kind == calc.Uncleanable:
+	case e.Kind == sim.Uncleanable:
 		out.Cleaning = &Cleaning{Groups: r.sim.CleanedGroups()}
-	case e.Reason == calc.ByCleaning:
+	case e.Reason == sim.ByCleaning:
 		out.Reason = ""
 	}
 	return out
 }
 
 // sample records the files on disk.
-func (r *replay) sample(at calc.Millis, why string) { r.sampleOf(r.sim, at, why) }
+func (r *replay) sample(at units.Millis, why string) { r.sampleOf(r.sim, at, why) }
 
-func (r *replay) sampleOf(sim *calc.Simulation, at calc.Millis, why string) {
+func (r *replay) sampleOf(sim *sim.Simulation, at units.Millis, why string) {
 	start, localStart, end, _ := sim.Offsets()
 	usage := sim.Usage()
 	s := Sample{
@@ -141,7 +142,7 @@ func (r *replay) sampleOf(sim *calc.Simulation, at calc.Millis, why string) {
 	r.out.Samples = append(r.out.Samples, s)
 }
 
-func rowsOf(files []calc.Files) []Row {
+func rowsOf(files []sim.Files) []Row {
 	var rows []Row
 	for _, f := range files {
 		rows = append(rows, Row{

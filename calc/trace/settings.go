@@ -6,8 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // topicSetting is a topic setting that affects files, with Kafka's default and its numeric bounds.
@@ -54,20 +55,20 @@ type brokerDefault struct {
 	key, otherwise string
 	stated         bool
 	least, most    int64
-	field          func(*calc.BrokerConfig) *calc.Millis
+	field          func(*sim.BrokerConfig) *units.Millis
 }
 
 var brokerSettings = []brokerDefault{
 	{"log.retention.check.interval.ms", "300000", true, 1, math.MaxInt64,
-		func(b *calc.BrokerConfig) *calc.Millis { return &b.RetentionCheckInterval }},
+		func(b *sim.BrokerConfig) *units.Millis { return &b.RetentionCheckInterval }},
 	{"log.initial.task.delay.ms", "30000", true, 0, math.MaxInt64,
-		func(b *calc.BrokerConfig) *calc.Millis { return &b.InitialTaskDelay }},
+		func(b *sim.BrokerConfig) *units.Millis { return &b.InitialTaskDelay }},
 	{"producer.id.expiration.ms", "86400000", true, 1, math.MaxInt32,
-		func(b *calc.BrokerConfig) *calc.Millis { return &b.ProducerExpiration }},
+		func(b *sim.BrokerConfig) *units.Millis { return &b.ProducerExpiration }},
 	{"producer.id.expiration.check.interval.ms", "600000", true, 1, math.MaxInt32,
-		func(b *calc.BrokerConfig) *calc.Millis { return &b.ProducerExpirationCheck }},
+		func(b *sim.BrokerConfig) *units.Millis { return &b.ProducerExpirationCheck }},
 	{"log.segment.delete.delay.ms", "60000", false, 0, math.MaxInt64,
-		func(b *calc.BrokerConfig) *calc.Millis { return &b.SegmentDeleteDelay }},
+		func(b *sim.BrokerConfig) *units.Millis { return &b.SegmentDeleteDelay }},
 }
 
 func brokerSetting(key string) *brokerDefault {
@@ -130,7 +131,7 @@ func (s Settings) withOthers(given Settings) Settings {
 
 // configureLog applies topic settings, and ignores keys that the model does not know. On an error it also returns the
 // key.
-func configureLog(c *calc.LogConfig, settings Settings) (key string, err error) {
+func configureLog(c *sim.LogConfig, settings Settings) (key string, err error) {
 	for _, s := range settings {
 		known, err := c.Set(s.Key, s.Text)
 		if err != nil {
@@ -151,7 +152,7 @@ func configureLog(c *calc.LogConfig, settings Settings) (key string, err error) 
 }
 
 // configureBroker is like [configureLog], for the broker settings.
-func configureBroker(b *calc.BrokerConfig, settings Settings) (key string, err error) {
+func configureBroker(b *sim.BrokerConfig, settings Settings) (key string, err error) {
 	for _, s := range settings {
 		known := brokerSetting(s.Key)
 		if known == nil {
@@ -161,7 +162,7 @@ func configureBroker(b *calc.BrokerConfig, settings Settings) (key string, err e
 			return s.Key, err
 		}
 		n, _ := strconv.ParseInt(s.Text, 10, 64)
-		*known.field(b) = calc.Millis(n)
+		*known.field(b) = units.Millis(n)
 	}
 	return "", nil
 }

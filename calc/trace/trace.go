@@ -13,7 +13,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The formats that [Decode] reads.
@@ -34,22 +35,22 @@ const Order = "At each millisecond: (1) the scheduled tasks that are due (retent
 type Setup struct {
 	Name        string // letters, digits, '.', '_' and '-'
 	Description string
-	Epoch       calc.Millis // the wall clock at time 0, since the Unix epoch
-	Topic       Settings    // by Kafka's keys, with defaults for those that affect files
-	Broker      Settings    // the same for the broker
+	Epoch       units.Millis // the wall clock at time 0, since the Unix epoch
+	Topic       Settings     // by Kafka's keys, with defaults for those that affect files
+	Broker      Settings     // the same for the broker
 	Steps       []Step
-	Until       calc.Millis // the end, inclusive
-	SampleEvery calc.Millis // period of the periodic samples; 0: only the one at 0
+	Until       units.Millis // the end, inclusive
+	SampleEvery units.Millis // period of the periodic samples; 0: only the one at 0
 
 	// StopAfterEvents ends a recording once it has more events than this, before the next step with a later time.
 	// RowLimit is the approximate maximum of rows in all samples. A negative number means no limit. A trace has
 	// neither, because its Until is the actual end.
 	StopAfterEvents, RowLimit int64
 
-	Log    calc.LogConfig    // Topic, parsed for the model
-	Server calc.BrokerConfig // Broker, parsed for the model
+	Log    sim.LogConfig    // Topic, parsed for the model
+	Server sim.BrokerConfig // Broker, parsed for the model
 
-	Cleaner *calc.CleanerConfig // nil unless Broker sets log.cleaner.enable
+	Cleaner *sim.CleanerConfig // nil unless Broker sets log.cleaner.enable
 }
 
 // Trace is a scenario and the result of replaying it. If [Decode] read only a scenario, it has no events, no samples
@@ -64,9 +65,9 @@ type Trace struct {
 
 // Step is a step of the model (At, Do), with the additional details that the file has.
 type Step struct {
-	calc.Step
+	sim.Step
 
-	// Key and Values are the sizes of a record's key and value in a [calc.Append], or -1 for null. The batches use the
+	// Key and Values are the sizes of a record's key and value in a [sim.Append], or -1 for null. The batches use the
 	// values in turn. The model uses only the batch size.
 	Key    int64
 	Values []int64
@@ -75,33 +76,33 @@ type Step struct {
 	Keys       KeyPattern
 	Tombstones int64
 
-	// Changed holds the settings that a [calc.Configure] changes, in file order. The step's Log is the complete
+	// Changed holds the settings that a [sim.Configure] changes, in file order. The step's Log is the complete
 	// configuration.
 	Changed Settings
 }
 
 // Event is something that happened to a segment or to the log.
 type Event struct {
-	T       calc.Millis
-	Kind    string      // roll, replace, delete, removed, reject, copied, stop, start, delete_topic, clean, uncleanable
-	Base    calc.Offset // the segment's base offset; FORMAT.md defines it for the other kinds
-	HasBase bool        // whether the event has a Base
-	Reason  string      // the settings that caused it, or the exception; "" for none
+	T       units.Millis
+	Kind    string       // roll, replace, delete, removed, reject, copied, stop, start, delete_topic, clean, uncleanable
+	Base    units.Offset // the segment's base offset; FORMAT.md defines it for the other kinds
+	HasBase bool         // whether the event has a Base
+	Reason  string       // the settings that caused it, or the exception; "" for none
 
 	Cleaning *Cleaning // of clean and uncleanable
 }
 
 // Sample describes the files on disk at one time.
 type Sample struct {
-	T          calc.Millis
-	Why        string      // periodic, events, step, cleaning, end
-	LogStart   calc.Offset // the log start offset
-	LocalStart calc.Offset // the local log start offset; -1 for a log that is not tiered
-	LogEnd     calc.Offset // the log end offset
-	Size       calc.Bytes  // Kafka's own size of the log: bytes in the live segments' batches
-	Apparent   calc.Bytes  // sum of the sizes of all files in the partition's directory
-	Allocated  calc.Bytes  // sum of their blocks
-	Unlinked   calc.Bytes  // .log files that are open but have no name; in neither of the two sums
+	T          units.Millis
+	Why        string       // periodic, events, step, cleaning, end
+	LogStart   units.Offset // the log start offset
+	LocalStart units.Offset // the local log start offset; -1 for a log that is not tiered
+	LogEnd     units.Offset // the log end offset
+	Size       units.Bytes  // Kafka's own size of the log: bytes in the live segments' batches
+	Apparent   units.Bytes  // sum of the sizes of all files in the partition's directory
+	Allocated  units.Bytes  // sum of their blocks
+	Unlinked   units.Bytes  // .log files that are open but have no name; in neither of the two sums
 
 	// HasRows is false when the row limit left the rows out. Rows and files are in ascending order.
 	HasRows  bool
@@ -120,7 +121,7 @@ var Suffixes = [...]string{".log", ".index", ".timeindex", ".txnindex", ".snapsh
 // File is a file that belongs to no segment.
 type File struct {
 	Name string
-	Size calc.Bytes
+	Size units.Bytes
 }
 
 // Setting is a Kafka key and its unparsed value.
@@ -139,18 +140,18 @@ func (s Settings) Get(key string) (text string, ok bool) {
 	return "", false
 }
 
-// Plan returns the scenario as the input of a [calc.Simulation].
-func (t *Trace) Plan() calc.Plan {
-	steps := make(calc.StepList, len(t.Steps))
+// Plan returns the scenario as the input of a [sim.Simulation].
+func (t *Trace) Plan() sim.Plan {
+	steps := make(sim.StepList, len(t.Steps))
 	zipf := zipfSums(t.Steps)
 	for i := range t.Steps {
 		steps[i] = t.Steps[i].Step
-		if a, ok := steps[i].Do.(calc.Append); ok {
+		if a, ok := steps[i].Do.(sim.Append); ok {
 			a.Contents = t.Steps[i].contents(zipf)
 			steps[i].Do = a
 		}
 	}
-	return calc.Plan{
+	return sim.Plan{
 		Log:     t.Log,
 		Broker:  t.Server,
 		Version: t.version(),
@@ -162,16 +163,16 @@ func (t *Trace) Plan() calc.Plan {
 }
 
 // version returns the Kafka release that recorded the trace. For a scenario, it is the release whose defaults are used.
-func (t *Trace) version() calc.Version {
+func (t *Trace) version() units.Version {
 	v, ok := parseVersion(t.KafkaVersion)
 	if !ok {
-		return calc.V4_3
+		return units.V4_3
 	}
 	return v
 }
 
 // parseVersion reads a release such as 4.3.1 or 4.4.0-SNAPSHOT.
-func parseVersion(text string) (v calc.Version, ok bool) {
+func parseVersion(text string) (v units.Version, ok bool) {
 	release, _, _ := strings.Cut(text, "-")
 	parts := strings.Split(release, ".")
 	if len(parts) == 2 {
@@ -185,7 +186,7 @@ func parseVersion(text string) (v calc.Version, ok bool) {
 		if err != nil || n > 99 {
 			return 0, false
 		}
-		v = v*100 + calc.Version(n)
+		v = v*100 + units.Version(n)
 	}
 	return v, true
 }

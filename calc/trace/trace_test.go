@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 var batchField = regexp.MustCompile(`,"batch":(\d+|\[[^]]*\])`)
@@ -65,7 +65,7 @@ func TestScenarioOfTrace(t *testing.T) {
 		for i := range again.Steps {
 			// A trace that stopped early has steps after its end.
 			again.Until = max(again.Until, again.Steps[i].At)
-			if restart, ok := again.Steps[i].Do.(calc.Restart); ok {
+			if restart, ok := again.Steps[i].Do.(sim.Restart); ok {
 				again.Until = max(again.Until, again.Steps[i].At+restart.Down)
 			}
 		}

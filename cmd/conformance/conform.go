@@ -15,8 +15,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/trace"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -265,9 +266,9 @@ func (c *conformance) compareFailure(s *scenario, failure string) error {
 }
 
 // failedAt is when the model says that Kafka fails.
-func failedAt(got *trace.Trace) (at calc.Millis, ok bool) {
+func failedAt(got *trace.Trace) (at units.Millis, ok bool) {
 	for _, event := range got.Events {
-		if event.Kind == calc.KafkaFails.String() {
+		if event.Kind == sim.KafkaFails.String() {
 			return event.T, true
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // history draws the life of a broker's directories. The model goes along, so that most steps are about what is there; what
@@ -31,7 +31,7 @@ func dirsScenario(name, prefix string, seed uint64) string {
 		paths = append(paths, prefix+"/"+dirs[i])
 	}
 	var err error
-	h.broker, err = placement.NewBroker(placement.Config{Version: calc.V4_3, LogDirs: paths, DeleteDelay: placement.DefaultDeleteDelay, InitialTaskDelay: placement.DefaultInitialTaskDelay})
+	h.broker, err = placement.NewBroker(placement.Config{Version: units.V4_3, LogDirs: paths, DeleteDelay: placement.DefaultDeleteDelay, InitialTaskDelay: placement.DefaultInitialTaskDelay})
 	if err != nil {
 		panic("conformance: " + err.Error()) // the names differ
 	}
@@ -142,7 +142,7 @@ func (h *history) step(growing float64) {
 		h.add("add_dir", dir)
 		_ = b.AddDir(h.prefix+"/"+dir, -1, placement.Start{})
 	default:
-		wait := pick(rnd, []calc.Millis{1, 500, 30_000, 60_000, 90_000, 300_000})
+		wait := pick(rnd, []units.Millis{1, 500, 30_000, 60_000, 90_000, 300_000})
 		h.add("advance_ms", int64(wait))
 		b.Advance(wait)
 	}

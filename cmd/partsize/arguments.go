@@ -14,8 +14,9 @@ import (
 	"github.com/agext/levenshtein"
 	"github.com/dustin/go-humanize/english"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // parseArguments parses flags and other arguments in any order. Everything after "--" is an argument. It returns
@@ -67,24 +68,24 @@ func (f *blockFolder) joinUnits(args []string) (joined []string) {
 
 // isUnit reports whether a word is the unit of a rate, a size, a time or a share.
 func isUnit(word string) bool {
-	_, rateErr := calc.ParseRate("1" + word)
-	_, sizeErr := calc.ParseBytes("1" + word)
-	_, timeErr := calc.ParseMillis("1" + word)
+	_, rateErr := units.ParseRate("1" + word)
+	_, sizeErr := units.ParseBytes("1" + word)
+	_, timeErr := units.ParseMillis("1" + word)
 	parses := rateErr == nil || sizeErr == nil || timeErr == nil
 	return word == "%" || parses && strings.IndexFunc(word, unicode.IsLetter) == 0
 }
 
 // splitArguments separates key=value settings from file names. An argument that contains "=" is a setting, unless a file
 // or directory of that name exists. A setting without a key, such as "=5", is returned with an empty Key.
-func splitArguments(args []string) (settings []calc.Pair, files []string) {
+func splitArguments(args []string) (settings []core.Pair, files []string) {
 	return anyPath.splitArguments(args)
 }
 
-func (f *blockFolder) splitArguments(args []string) (settings []calc.Pair, files []string) {
+func (f *blockFolder) splitArguments(args []string) (settings []core.Pair, files []string) {
 	for _, arg := range args {
 		key, value, isSetting := strings.Cut(arg, "=")
 		if isSetting && !f.has(arg) {
-			settings = append(settings, calc.Pair{Key: key, Value: value})
+			settings = append(settings, core.Pair{Key: key, Value: value})
 		} else {
 			files = append(files, arg)
 		}

@@ -17,8 +17,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -151,7 +151,7 @@ func TestRealBrokersMoveASingleReplicaWithoutStoppingWrites(t *testing.T) {
 }
 
 // carryOut compares a change, and runs only the commands that its exports print. It returns the compared peak of the fullest disk.
-func (c *loadedCluster) carryOut(t *testing.T, moves bool, change string) calc.Bytes {
+func (c *loadedCluster) carryOut(t *testing.T, moves bool, change string) units.Bytes {
 	args := c.snapshot(t) + " disk=2GB horizon=10min --with " + change
 	text, _ := c.partsize(t, "compare --json "+args)
 	var compared struct{ Brief answer.Brief }
@@ -219,9 +219,9 @@ func (c *loadedCluster) awaitWrites(t *testing.T) {
 }
 
 // checkFullestDisk waits until the logs have settled, and compares the peak of the fullest log directory with the prediction.
-func (c *loadedCluster) checkFullestDisk(t *testing.T, predicted calc.Bytes) {
+func (c *loadedCluster) checkFullestDisk(t *testing.T, predicted units.Bytes) {
 	time.Sleep(longestBusyRetention / 2)
-	var fullest calc.Bytes
+	var fullest units.Bytes
 	for range 100 {
 		time.Sleep(writeInterval)
 		for id := 1; id <= 4; id++ {

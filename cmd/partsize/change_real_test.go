@@ -12,8 +12,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -52,7 +52,7 @@ func TestRealBrokersFollowAChange(t *testing.T) {
 			settled := change.write(t, c, change.throughput, change.partitions, 20*time.Second)
 
 			t.Logf("highest: %d bytes, predicted %d; settled: %d bytes, predicted %d", highest, predicted.Highest, settled, *predicted.Settled)
-			tolerance := func(size calc.Bytes) float64 { return float64(size/20 + 2*calc.MiB) }
+			tolerance := func(size units.Bytes) float64 { return float64(size/20 + 2*units.MiB) }
 			assert.InDelta(t, int64(predicted.Highest), int64(highest), tolerance(predicted.Highest))
 			assert.InDelta(t, int64(*predicted.Settled), int64(settled), tolerance(*predicted.Settled))
 			assert.Greater(t, float64(highest-*predicted.Settled), 2*tolerance(highest), "the settled size alone must be a wrong answer")
@@ -128,7 +128,7 @@ func (change realChange) apply(t *testing.T, c *kafkatest.Cluster) {
 
 // write produces to the partitions in turn for a period, and returns the highest size of the topic on the first broker.
 // Each record has the timestamp at which it was due, so a busy machine does not change the throughput.
-func (change realChange) write(t *testing.T, c *kafkatest.Cluster, throughput, partitions int, period time.Duration) (highest calc.Bytes) {
+func (change realChange) write(t *testing.T, c *kafkatest.Cluster, throughput, partitions int, period time.Duration) (highest units.Bytes) {
 	const interval = 100 * time.Millisecond
 	client, err := kafkatest.NewClient(c.Address(1, kafkatest.Plaintext))
 	require.NoError(t, err)
@@ -138,7 +138,7 @@ func (change realChange) write(t *testing.T, c *kafkatest.Cluster, throughput, p
 		due := began.Add(time.Duration(i) * interval)
 		time.Sleep(time.Until(due))
 		kafkatest.Produce(t, client, change.topic, int32(i%partitions), 1, throughput/int(time.Second/interval), due, 0)
-		var size calc.Bytes
+		var size units.Bytes
 		for _, dir := range c.LogDirs(1) {
 			size += logBytes(dir, []string{change.topic})
 		}

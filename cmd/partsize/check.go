@@ -4,8 +4,8 @@ import (
 	"flag"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 )
 
 const checkHelp = `usage: partsize check [FILE …] [key=value …] [FLAGS]
@@ -93,7 +93,7 @@ func check(t *terminal, args []string) (*inquiry, error) {
 	}
 	in, q := t.input(source, others), answer.Service{ID: *service, FirstScreen: t.showsFirstScreen(format)}
 	if len(before) > 0 {
-		old := answer.Input{Read: in.Read, Settings: slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return p.Key != "kafka.version" })}
+		old := answer.Input{Read: in.Read, Settings: slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool { return p.Key != "kafka.version" })}
 		t.addFiles(&old, source, before)
 		q.Before = answer.Load(old)
 		return &inquiry{instead: func() error { return t.checkChange(in, q, format) }}, nil

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const compareHelp = `usage: partsize compare [FILE …] [key=value …] --with key=value … [FLAGS]
@@ -119,7 +119,7 @@ func compareScenarios(t *terminal, args []string) (*inquiry, error) {
 		return nil, bad(fmt.Sprintf("if %[1]s is the old version, use: partsize compare %[2]s --before %[1]s", files[0], files[1]), "compare: --before or --with is missing")
 	}
 	if len(second) == 0 {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: "--with", Problem: "no changes were specified",
+		in.Problems = append(in.Problems, &units.FieldError{Key: "--with", Problem: "no changes were specified",
 			Hint: "add the settings to change, such as --with retention.ms=3d, or the old files with --before"})
 	}
 	change := t.change(source, &in, second)

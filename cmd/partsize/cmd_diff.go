@@ -3,11 +3,11 @@ package main
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // compareVersions runs "compare NEW --before OLD". Settings apply to both sides, wherever they are written.
@@ -51,14 +51,14 @@ func (t *terminal) comparePlans(in answer.Input, maxIncrease, format string) err
 // newDiff returns the question without its files, and adds the problems of its flags to the input.
 func newDiff(in *answer.Input, maxIncrease string) answer.Diff {
 	problem := func(key, value, problem, hint string) {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: key, Value: value, Problem: problem, Hint: hint})
+		in.Problems = append(in.Problems, &units.FieldError{Key: key, Value: value, Problem: problem, Hint: hint})
 	}
 	if in.Topic != "" {
 		problem("--topic", in.Topic, "does not apply with --before, which compares all topics", "remove the flag")
 	}
 	var q answer.Diff
 	if maxIncrease != "" {
-		size, err := calc.ParseBytes(maxIncrease)
+		size, err := units.ParseBytes(maxIncrease)
 		if q.MaxIncrease = &size; err != nil || size < 0 {
 			problem("--max-increase", maxIncrease, "is not a size", "use a size such as 100GiB, or 0")
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 	"github.com/partsize/partsize/cmd/partsize/formats"
@@ -85,7 +85,7 @@ func storageOf(name, content string) (all []string) {
 	inv := formats.ReadFiles([]inventory.Source{{Name: name, Data: []byte(content)}}, inventory.Options{})
 	addSettings := func(owner string, settings []inventory.Setting) {
 		for _, s := range settings {
-			if row, _, known := calc.SettingOf(s.Key); known && (row.Group == calc.Retaining || strings.HasPrefix(row.Key, "segment.")) {
+			if row, _, known := core.SettingOf(s.Key); known && (row.Group == core.Retaining || strings.HasPrefix(row.Key, "segment.")) {
 				all = append(all, owner+" "+s.Key+"="+s.Value)
 			}
 		}

@@ -14,14 +14,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 const (
-	gib = int64(calc.GiB)
+	gib = int64(units.GiB)
 	// overhead is a default segment and its two indexes.
-	overhead = gib + 20*int64(calc.MiB)
+	overhead = gib + 20*int64(units.MiB)
 	tenGiB   = "retention.bytes=10737418240"
 	oneDay   = "retention.ms=86400000"
 	twoDays  = "retention.ms=172800000"

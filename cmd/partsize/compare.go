@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/dustin/go-humanize/english"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // comparison holds the options and the results of replay and place. Both simulate recorded traces
@@ -101,7 +101,7 @@ func (c *comparison) say(format string, args ...any) {
 	w := c.t.out
 	for i, arg := range args {
 		if _, number := arg.(int); !number {
-			args[i] = calc.Printable(fmt.Sprint(arg)) // names and differences come from the files
+			args[i] = core.Printable(fmt.Sprint(arg)) // names and differences come from the files
 		}
 	}
 	if c.json {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
 )
@@ -194,7 +194,7 @@ func settingKeys(suffix string) []string {
 	for _, name := range answer.TaughtNames() {
 		keys = append(keys, name+suffix)
 	}
-	for _, s := range calc.Settings() {
+	for _, s := range core.Settings() {
 		keys = append(keys, s.Key+suffix)
 		for _, synonym := range s.Inherits {
 			keys = append(keys, synonym.Key+suffix)
@@ -205,9 +205,9 @@ func settingKeys(suffix string) []string {
 
 // settingValues returns key=value for each word that a setting accepts.
 func settingValues(key string) []string {
-	s, _, _ := calc.SettingOf(key)
+	s, _, _ := core.SettingOf(key)
 	values := s.Words
-	if s.Kind == calc.KindFlag {
+	if s.Kind == core.KindFlag {
 		values = []string{"true", "false"}
 	}
 	var pairs []string

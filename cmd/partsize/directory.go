@@ -13,10 +13,10 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkafile"
 )
@@ -24,9 +24,9 @@ import (
 // Limits of a directory. docs/input-formats.md lists them.
 const (
 	maxDirectoryFiles = 20_000
-	maxDirectoryBytes = 512 * calc.MiB  // of the files that are read
-	maxHiddenFiles    = 1000            // that are searched in a hidden directory
-	searchedBytes     = int64(calc.MiB) // of a file that is not read
+	maxDirectoryBytes = 512 * units.MiB  // of the files that are read
+	maxHiddenFiles    = 1000             // that are searched in a hidden directory
+	searchedBytes     = int64(units.MiB) // of a file that is not read
 )
 
 const (
@@ -45,7 +45,7 @@ type directory struct {
 	hiddenText strings.Builder    // the files in them that may have topics
 
 	resolved string // absolute, and without links
-	size     calc.Bytes
+	size     units.Bytes
 }
 
 func isDirectory(name string) bool {
@@ -109,7 +109,7 @@ func (d *directory) tooLarge() error {
 }
 
 // sizeToRead returns the size of the files that are read whole, as far as is needed to exceed the limit of a directory.
-func sizeToRead(files []string) (sum calc.Bytes) {
+func sizeToRead(files []string) (sum units.Bytes) {
 	for _, file := range files {
 		size, whole := isReadWhole(file)
 		if whole {
@@ -123,12 +123,12 @@ func sizeToRead(files []string) (sum calc.Bytes) {
 }
 
 // isReadWhole reports whether a file may be in a supported format. One above the size limit must also start with Kafka's words.
-func isReadWhole(file string) (size calc.Bytes, whole bool) {
+func isReadWhole(file string) (size units.Bytes, whole bool) {
 	info, err := os.Stat(file)
 	if err != nil || !kafkafile.HasCandidateName(file) {
 		return 0, false
 	}
-	size = calc.Bytes(info.Size())
+	size = units.Bytes(info.Size())
 	if size <= inventory.MaxSize {
 		return size, true
 	}
@@ -186,7 +186,7 @@ func (d *directory) add(t *terminal, file string) (err error) {
 		d.skipped++
 		return nil
 	}
-	if d.size += calc.Bytes(len(s.Data)); d.size > maxDirectoryBytes {
+	if d.size += units.Bytes(len(s.Data)); d.size > maxDirectoryBytes {
 		return d.tooLarge()
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -83,7 +83,7 @@ func (in *blockInput) readCommand(words []string) error {
 	for _, word := range in.folder.joinFigureValues(words) {
 		key, value, isSetting := strings.Cut(word, "=")
 		if isSetting && (key == "name" || figureKeyLike(key) != "") {
-			errs = append(errs, in.setOnce(calc.Pair{Key: key, Value: value}))
+			errs = append(errs, in.setOnce(core.Pair{Key: key, Value: value}))
 		} else {
 			in.command = append(in.command, word)
 		}
@@ -112,7 +112,7 @@ func (in *blockInput) cutLink(line string) (rest string, err error) {
 
 var pictureName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$`)
 
-func (in *blockInput) setOnce(pair calc.Pair) error {
+func (in *blockInput) setOnce(pair core.Pair) error {
 	in.varied = in.varied || pair.Key == varyKey
 	switch {
 	case pair.Key == "name" && !pictureName.MatchString(pair.Value):
@@ -141,7 +141,7 @@ func blockSettings(line string) (pairs link.Pairs, err error) {
 		case m[1] == "":
 			return pairs, errors.New(`expected key=value; write a value with spaces as key="a b", or start with a command to use files and flags`)
 		}
-		pairs = append(pairs, calc.Pair{Key: m[1], Value: m[2] + m[3]})
+		pairs = append(pairs, core.Pair{Key: m[1], Value: m[2] + m[3]})
 	}
 	return pairs, nil
 }

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -62,7 +62,7 @@ func TestBlockNamesTheCauseOnce(t *testing.T) {
 	for _, name := range answer.TaughtNames() {
 		assert.Empty(t, figureKeyLike(name))
 	}
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		assert.Empty(t, figureKeyLike(row.Key))
 	}
 }

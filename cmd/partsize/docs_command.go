@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 const docsHelp = `usage: partsize docs FILE|DIR … [--check] [FLAG …]
@@ -170,7 +170,7 @@ func (d *document) at(line int, err error) (errs []error) {
 		if usage, ok := errors.AsType[*usageError](one); ok && usage.hint != "" {
 			hint = "; " + usage.hint
 		}
-		errs = append(errs, fmt.Errorf("%s:%d: %s%s", calc.Printable(d.name), line+1, calc.Printable(one.Error()), hint))
+		errs = append(errs, fmt.Errorf("%s:%d: %s%s", core.Printable(d.name), line+1, core.Printable(one.Error()), hint))
 	}
 	return errs
 }
@@ -273,12 +273,12 @@ func (d *document) updatePicture(b *markdownBlock, file svgFile, staleText strin
 			what = name + " is out of date"
 		}
 		d.stale = true
-		_, err = fmt.Fprintln(d.out, calc.Printable(fmt.Sprintf("%s:%d: %s", d.name, b.line+1, what)))
+		_, err = fmt.Fprintln(d.out, core.Printable(fmt.Sprintf("%s:%d: %s", d.name, b.line+1, what)))
 	default:
 		if err = writeAtomically(name, file.content); err != nil {
 			err = fmt.Errorf("%s cannot be written: %v", name, plainError(err))
 		} else {
-			_, err = fmt.Fprintln(d.out, calc.Printable(fmt.Sprintf("%s:%d: updated %s", d.name, b.line+1, name)))
+			_, err = fmt.Fprintln(d.out, core.Printable(fmt.Sprintf("%s:%d: updated %s", d.name, b.line+1, name)))
 		}
 	}
 	if err != nil {

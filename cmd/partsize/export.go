@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
@@ -241,7 +241,7 @@ func changedTopic(in, change *answer.Input) (before, after *answer.Scenario) {
 	if needsTopic(answer.Load(unselected)) { // several topics were typed
 		return before, after
 	}
-	in.Settings = append([]calc.Pair{{Key: "topic.name", Value: in.Topic}}, in.Settings...)
+	in.Settings = append([]core.Pair{{Key: "topic.name", Value: in.Topic}}, in.Settings...)
 	in.Topic = ""
 	load()
 	return before, after
@@ -286,7 +286,7 @@ func (t *terminal) exportChange(e *changeExport, format export.Format, line expo
 }
 
 // onlyTopicOf returns the topic that all settings name, or "".
-func onlyTopicOf(settings []calc.Pair) (topic string) {
+func onlyTopicOf(settings []core.Pair) (topic string) {
 	for _, p := range settings {
 		name, _, isNamed := strings.Cut(p.Key, ":")
 		if !isNamed || topic != "" && name != topic {

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
@@ -53,13 +53,13 @@ func (e *configExport) warnOfDynamicDefaults(o *export.Output) {
 	}
 	for _, changed := range e.Diff(e.Before).Settings {
 		i := slices.IndexFunc(shown, func(s inventory.Setting) bool {
-			row, _, _ := calc.SettingOf(s.Key)
+			row, _, _ := core.SettingOf(s.Key)
 			return row.Key == changed.Key && s.Level != inventory.Static && s.Value != changed.After
 		})
 		if i < 0 || o.Text == "" {
 			continue
 		}
-		dynamic := calc.Pair{Key: shown[i].Key, Value: shown[i].Value}
+		dynamic := core.Pair{Key: shown[i].Key, Value: shown[i].Value}
 		if shown[i].Inherited != nil {
 			dynamic = *shown[i].Inherited
 		}
@@ -73,10 +73,10 @@ func (e *configExport) warnOfDynamicDefaults(o *export.Output) {
 func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	before := e.Before
 	// The resource needs every value that it lacks, whatever the baseline or the running topic has.
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		if value, declared := d.Values[row.Key]; declared && (e.fromDefaults || e.Overrides(row.Key)) {
 			_ = before.Set(row.Key, value) // an invalid value counts as changed
-		} else if !row.Own && slices.ContainsFunc(e.Typed, func(p calc.Pair) bool { return p.Key == row.Key }) {
+		} else if !row.Own && slices.ContainsFunc(e.Typed, func(p core.Pair) bool { return p.Key == row.Key }) {
 			before.Reset(row.Key)
 		}
 		// A declared value that the running topic does not have yet is applied together with the edit.
@@ -101,18 +101,18 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	if len(ofMetadata.Settings) > 0 {
 		o.Incomplete = true
 		o.Warnings = append(o.Warnings, fmt.Sprintf(`The retention of %[1]s is not included. Run "partsize export %[1]s:retention.ms=%[2]s".`,
-			calc.MetadataTopicName, ofMetadata.Settings[0].After))
+			core.MetadataTopicName, ofMetadata.Settings[0].After))
 	}
 
-	var edits []calc.Pair
+	var edits []core.Pair
 	if from, to := partitionsOf(before), partitionsOf(e.After); from > 0 && to > from {
-		edits = append(edits, calc.Pair{Key: declaration.Partitions, Value: strconv.FormatInt(to, 10)})
+		edits = append(edits, core.Pair{Key: declaration.Partitions, Value: strconv.FormatInt(to, 10)})
 	}
 	for _, s := range change.Settings {
 		if s.Scope == export.TopicScope && s.Remove {
 			o.Incomplete, o.Warnings = true, append(o.Warnings, fmt.Sprintf("Remove %s from %s.", s.Key, d.Name))
 		} else if s.Scope == export.TopicScope {
-			edits = append(edits, calc.Pair{Key: s.Key, Value: s.After})
+			edits = append(edits, core.Pair{Key: s.Key, Value: s.After})
 		}
 	}
 	if edits == nil && !e.fromDefaults {
@@ -134,7 +134,7 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 }
 
 // reviewEdits warns where applying an edited resource does more or less than the user has asked for.
-func (e *configExport) reviewEdits(o *export.Output, d *declaration.Declaration, edits []calc.Pair) {
+func (e *configExport) reviewEdits(o *export.Output, d *declaration.Declaration, edits []core.Pair) {
 	warn := func(text string) { o.Warnings = append(o.Warnings, d.Prefix(text)) }
 	asked := e.Diff(e.Before).Settings
 	var others []string
@@ -147,7 +147,7 @@ func (e *configExport) reviewEdits(o *export.Output, d *declaration.Declaration,
 		warn(fmt.Sprintf("%s also sets these values of the baseline: %s.", d.Name, strings.Join(others, " ")))
 	}
 	// Edit has refused a lower count, and an edit of the count has its own warning.
-	isEdited := slices.ContainsFunc(edits, func(p calc.Pair) bool { return p.Key == declaration.Partitions })
+	isEdited := slices.ContainsFunc(edits, func(p core.Pair) bool { return p.Key == declaration.Partitions })
 	declared, isDeclared := d.Values[declaration.Partitions]
 	if running, known := d.Running(declaration.Partitions); known && isDeclared && !isEdited && running != declared {
 		warn(fmt.Sprintf("%s also raises the running topic's partition count from %s to %s, which cannot be undone.", d.Name, running, declared))
@@ -167,7 +167,7 @@ const metadataRetention = "rlmm.config.remote.log.metadata.topic.retention.ms"
 func isMetadataRetention(s export.Setting) bool { return s.Key == metadataRetention }
 
 // partitionsOf returns the partition count that an input specifies, or 0.
-func partitionsOf(in calc.Input) int64 {
+func partitionsOf(in core.Input) int64 {
 	if _, given := in.Given("partitions"); !given {
 		return 0
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
@@ -37,7 +37,7 @@ func (l exportLine) command() string {
 	command := "partsize export"
 	for _, arg := range l {
 		if !plainArgument.MatchString(arg) {
-			arg = "'" + strings.ReplaceAll(calc.Printable(arg), "'", `'\''`) + "'"
+			arg = "'" + strings.ReplaceAll(core.Printable(arg), "'", `'\''`) + "'"
 		}
 		command += " " + arg
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -67,7 +67,7 @@ var (
 
 // exportedConfigs returns the topic configs in an export, in Kafka's units. Of a report, it returns those in the commands, the link and
 // the specified input.
-func exportedConfigs(t *testing.T, format, text string) (all []calc.Pair) {
+func exportedConfigs(t *testing.T, format, text string) (all []core.Pair) {
 	pattern := exportedPair
 	if format == "json" {
 		pattern = jsonSetting
@@ -78,11 +78,11 @@ func exportedConfigs(t *testing.T, format, text string) (all []calc.Pair) {
 		text = reportScript.FindString(text) + linked + "\n" + reportInput.FindString(text)
 	}
 	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
-		if row, _, known := calc.SettingOf(match[1]); known && !row.Own {
-			var in calc.Input
+		if row, _, known := core.SettingOf(match[1]); known && !row.Own {
+			var in core.Input
 			require.NoError(t, in.Set(match[1], match[2]), text)
 			value, _ := in.KafkaValue(row.Key)
-			all = append(all, calc.Pair{Key: row.Key, Value: value})
+			all = append(all, core.Pair{Key: row.Key, Value: value})
 		}
 	}
 	return all
@@ -101,7 +101,7 @@ func TestExportHasOnlyValuesThatWereReadOrTyped(t *testing.T) {
 
 		for _, format := range []string{"kafka-configs", "properties", "strimzi", "terraform", "json", "md"} {
 			keys := []string{"segment.ms", "retention.ms", "file.delete.delay.ms"}
-			change := calc.Pair{Key: keys[random.IntN(len(keys))], Value: strconv.Itoa((2 + random.IntN(20)) * 3_600_000)}
+			change := core.Pair{Key: keys[random.IntN(len(keys))], Value: strconv.Itoa((2 + random.IntN(20)) * 3_600_000)}
 			baseline := []string{"", "--with", "--from-defaults"}[random.IntN(3)]
 			command := fmt.Sprintf("export %s horizon=1d --topic %s --format %s %s %s=%s", file, log.topic, format, baseline, change.Key, change.Value)
 			_, text, _ := runWords(t, command)
@@ -121,9 +121,9 @@ func TestExportOmitsWhatAListingOnlySuggests(t *testing.T) {
 	require.NoError(t, err)
 	offsets := filepath.Join(t.TempDir(), "broker-1.txt") // the name shows that it is compacted
 	require.NoError(t, os.WriteFile(offsets, bytes.ReplaceAll(data, []byte("profiles"), []byte("__consumer_offsets")), 0o600))
-	typed := calc.Pair{Key: "segment.ms", Value: "3600000"}
-	compact := calc.Pair{Key: "cleanup.policy", Value: "compact"} // without it, the resource would delete committed offsets
-	for file, want := range map[string][]calc.Pair{listing: {typed}, offsets + " --topic __consumer_offsets": {compact, typed}} {
+	typed := core.Pair{Key: "segment.ms", Value: "3600000"}
+	compact := core.Pair{Key: "cleanup.policy", Value: "compact"} // without it, the resource would delete committed offsets
+	for file, want := range map[string][]core.Pair{listing: {typed}, offsets + " --topic __consumer_offsets": {compact, typed}} {
 		_, text, _ := runWords(t, "export "+file+" segment.ms=1h --format terraform --from-defaults")
 		assert.Equal(t, want, exportedConfigs(t, "terraform", text))
 		assert.NotRegexp(t, `partitions|replication_factor`, text)

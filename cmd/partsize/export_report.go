@@ -7,8 +7,8 @@ import (
 	"flag"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -49,7 +49,7 @@ func (t *terminal) comparingWithFiles(in answer.Input) *inquiry {
 	files, _ := answer.Load(in).Topic(context.Background()) // an invalid value is one of the files too
 	for _, p := range typed {
 		key, _, _ := readSetting(p) // the question reports an invalid value
-		row, synonym, isSetting := calc.SettingOf(key)
+		row, synonym, isSetting := core.SettingOf(key)
 		_, inFiles := files.Input.Given(row.Key)
 		if isSetting && (!row.Own || synonym != nil || inFiles && len(row.Inherits) > 0) {
 			change.Settings = append(change.Settings, p)

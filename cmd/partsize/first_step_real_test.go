@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
@@ -101,7 +101,7 @@ func (c incidents) testStrays(t *testing.T) {
 	c.StopBroker(t, 2)
 	c.Shell(t, fmt.Sprintf("mv '%s'/*-stray '%s'", c.volume.LogDir(), elsewhere))
 	c.StartBroker(t, 2)
-	assert.GreaterOrEqual(t, logBytes(elsewhere, []string{"gone"}), calc.Bytes(causeMegabytes*1e6), "the stray replica is kept")
+	assert.GreaterOrEqual(t, logBytes(elsewhere, []string{"gone"}), units.Bytes(causeMegabytes*1e6), "the stray replica is kept")
 }
 
 func (c incidents) testLag(t *testing.T) {

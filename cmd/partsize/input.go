@@ -7,12 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // inputFlags holds the flags that add to a command's files and settings.
@@ -79,7 +80,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	in.ReadOnlyInventory, in.InBlock = true, t.folder != nil
 	f.flags.Visit(func(set *flag.Flag) {
 		if set.Value.String() == "" && set.Name != "for" && set.Name != "service" { // typically an unset shell variable
-			in.Problems = append(in.Problems, &calc.FieldError{Key: "--" + set.Name, Problem: "the value is empty", Hint: "specify a value, or remove the flag"})
+			in.Problems = append(in.Problems, &units.FieldError{Key: "--" + set.Name, Problem: "the value is empty", Hint: "specify a value, or remove the flag"})
 		}
 	})
 	if f.horizon != "" {
@@ -88,18 +89,18 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	var names []string
 	in.Settings, names = t.folder.splitArguments(args)
 	t.refuseAmbiguous(&in)
-	if i := slices.IndexFunc(in.Settings, func(p calc.Pair) bool { return p.Key == "service" }); i >= 0 && f.flags.Lookup("service") != nil {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: "service", Value: in.Settings[i].Value,
+	if i := slices.IndexFunc(in.Settings, func(p core.Pair) bool { return p.Key == "service" }); i >= 0 && f.flags.Lookup("service") != nil {
+		in.Problems = append(in.Problems, &units.FieldError{Key: "service", Value: in.Settings[i].Value,
 			Problem: "another service is specified too", Hint: "remove one of them"})
 		in.Settings = slices.Delete(in.Settings, i, i+1)
 	}
 	if i := slices.IndexFunc(in.Settings, isAddDir); i >= 0 && !slices.Contains([]string{"cluster", "size", "render"}, f.flags.Name()) {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
+		in.Problems = append(in.Problems, &units.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
 			Problem: "does not apply to this command", Hint: `use "partsize cluster"`})
 		in.Settings = slices.DeleteFunc(in.Settings, isAddDir)
 	}
 	if i := slices.IndexFunc(in.Settings, isRemoval); i >= 0 && f.flags.Name() != "export" {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
+		in.Problems = append(in.Problems, &units.FieldError{Key: in.Settings[i].Key, Value: in.Settings[i].Value,
 			Problem: "is a change to a running cluster", Hint: `put it after --with, in "partsize compare" or "partsize export"`})
 		in.Settings = slices.DeleteFunc(in.Settings, isRemoval)
 	}
@@ -107,7 +108,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	f.series = slices.Compact(f.series)
 	series := f.series.String()
 	if len(f.series) > 1 {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: "--series", Problem: "is specified more than once", Hint: "pass one file with the whole throughput"})
+		in.Problems = append(in.Problems, &units.FieldError{Key: "--series", Problem: "is specified more than once", Hint: "pass one file with the whole throughput"})
 	}
 	if len(f.series) != 1 || series == "" {
 		return in
@@ -129,7 +130,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 
 // refuseAmbiguous turns the settings with two readings into problems. Those of a block in a document keep their meaning.
 func (t *terminal) refuseAmbiguous(in *answer.Input) {
-	in.Settings = slices.DeleteFunc(in.Settings, func(p calc.Pair) bool {
+	in.Settings = slices.DeleteFunc(in.Settings, func(p core.Pair) bool {
 		problem := link.Ambiguous(p)
 		if problem == nil || t.folder != nil {
 			return false
@@ -139,9 +140,9 @@ func (t *terminal) refuseAmbiguous(in *answer.Input) {
 	})
 }
 
-func isAddDir(p calc.Pair) bool { return p.Key == "add_dir" }
+func isAddDir(p core.Pair) bool { return p.Key == "add_dir" }
 
-func isRemoval(p calc.Pair) bool { return p.Key == "remove_broker" }
+func isRemoval(p core.Pair) bool { return p.Key == "remove_broker" }
 
 // addFiles reads files and directories into an input.
 func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
@@ -173,8 +174,8 @@ func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
 }
 
 // unreadableArgument returns the problem of a file that cannot be read.
-func unreadableArgument(flag, name string, err error) *calc.FieldError {
-	problem := &calc.FieldError{Key: flag, Value: name, Problem: strings.TrimPrefix(err.Error(), name+": ")}
+func unreadableArgument(flag, name string, err error) *units.FieldError {
+	problem := &units.FieldError{Key: flag, Value: name, Problem: strings.TrimPrefix(err.Error(), name+": ")}
 	if usage, ok := errors.AsType[*usageError](err); ok {
 		problem.Hint = usage.hint
 	}
@@ -203,7 +204,7 @@ func (t *terminal) series(name string) (*kafkaconf.Series, error) {
 	p := t.progress("reading " + name)
 	defer p.end()
 	series, err := kafkaconf.ReadSeries(r, kafkaconf.SeriesOptions{Progress: func(n int64) {
-		p.show(calc.Bytes(n).String())
+		p.show(units.Bytes(n).String())
 	}})
 	if err != nil {
 		return nil, bad(seriesHint, "%s: %v", name, plainError(err))

@@ -9,13 +9,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
 // describedOrders returns the output of kafka-topics.sh for a topic with three replicas.
 func describedOrders(t *testing.T, partitions, days int) string {
-	text := fmt.Sprintf("Topic: orders\tPartitionCount: %d\tReplicationFactor: 3\tConfigs: retention.ms=%d\n", partitions, int64(days)*int64(calc.Day))
+	text := fmt.Sprintf("Topic: orders\tPartitionCount: %d\tReplicationFactor: 3\tConfigs: retention.ms=%d\n", partitions, int64(days)*int64(units.Day))
 	for n := range partitions {
 		text += fmt.Sprintf("\tTopic: orders\tPartition: %d\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n", n)
 	}

@@ -12,10 +12,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // essay is the text of "How Kafka uses your disk". Its tests simulate the scenarios of its own figures.
@@ -47,8 +48,8 @@ func (e essay) ask(q answer.Question, picture, changes string) *answer.Answer {
 	return a
 }
 
-func (e essay) simulate(picture, changes string) *calc.Answer {
-	return e.ask(answer.Partition{}, picture, changes).Detail.(*calc.Answer)
+func (e essay) simulate(picture, changes string) *core.Answer {
+	return e.ask(answer.Partition{}, picture, changes).Detail.(*core.Answer)
 }
 
 func rounded[T ~int64](value, unit T) int { return int((value + unit/2) / unit) }
@@ -61,42 +62,42 @@ func TestEssayOnSegments(t *testing.T) {
 	e := readEssay(t)
 	a := e.simulate("roll-1", "")
 	log, stay := a.Scenario.Log(), a.Timeline.Ages().Readable.High
-	fill := rounded(stay-log.RetentionMs, calc.Hour)
+	fill := rounded(stay-log.RetentionMs, units.Hour)
 	e.says("Apache Kafka %s,", a.Scenario.Version())
-	e.says("a retention of %s days, and find records that are %s days old", inWords(log.RetentionMs, calc.Day), inWords(stay, calc.Day))
-	e.says("receives %d KiB/s, so it fills a segment of %d GiB in %d hours", rounded(calc.Bytes(a.Scenario.MeanRate()), calc.KiB), log.SegmentBytes/calc.GiB, fill)
-	e.says("(%d GiB by default), or if it comes more than `segment.ms` (%d days)", log.SegmentBytes/calc.GiB, log.SegmentMs/calc.Day)
+	e.says("a retention of %s days, and find records that are %s days old", inWords(log.RetentionMs, units.Day), inWords(stay, units.Day))
+	e.says("receives %d KiB/s, so it fills a segment of %d GiB in %d hours", rounded(units.Bytes(a.Scenario.MeanRate()), units.KiB), log.SegmentBytes/units.GiB, fill)
+	e.says("(%d GiB by default), or if it comes more than `segment.ms` (%d days)", log.SegmentBytes/units.GiB, log.SegmentMs/units.Day)
 	e.says("Select **%dd** to see the first roll", fill/24+1)
-	e.says("that is %d days plus %d hours", log.RetentionMs/calc.Day, fill)
-	e.says("Every %s minutes", inWords(a.Scenario.Broker().RetentionCheckInterval, calc.Minute))
+	e.says("that is %d days plus %d hours", log.RetentionMs/units.Day, fill)
+	e.says("Every %s minutes", inWords(a.Scenario.Broker().RetentionCheckInterval, units.Minute))
 
-	files := a.Timeline.At(2*calc.Day).DirectoryEnds(1, 1).Segments
+	files := a.Timeline.At(2*units.Day).DirectoryEnds(1, 1).Segments
 	closed, active := files[0], files[1]
 	e.says("%d  00000000000000013258.index\n%d  0", active.Index, active.TimeIndex)
-	e.says("sparse files of %d MiB", active.Index/calc.MiB)
+	e.says("sparse files of %d MiB", active.Index/units.MiB)
 	e.says("up to 0.%d %% of the log", rounded(1000*(closed.Index+closed.TimeIndex), log.SegmentBytes))
 
 	quiet := e.simulate("quiet-1", "")
 	e.says("for all %s days of `segment.ms`. With a retention of %s day, its first record stays for %s.",
-		inWords(quiet.Scenario.Log().SegmentMs, calc.Day), inWords(quiet.Scenario.Log().RetentionMs, calc.Day), inWords(quiet.Timeline.Ages().Readable.High, calc.Day))
+		inWords(quiet.Scenario.Log().SegmentMs, units.Day), inWords(quiet.Scenario.Log().RetentionMs, units.Day), inWords(quiet.Timeline.Ages().Readable.High, units.Day))
 }
 
 func TestEssayOnSizeLimitsAndCompaction(t *testing.T) {
 	e := readEssay(t)
 	a := e.simulate("limit-1", "")
 	log, peak := a.Scenario.Log(), a.Timeline.Peak().Log.Bytes
-	e.says("a partition to %d GiB, and it grows to %d GiB", log.RetentionBytes/calc.GiB, rounded(peak, calc.GiB))
+	e.says("a partition to %d GiB, and it grows to %d GiB", log.RetentionBytes/units.GiB, rounded(peak, units.GiB))
 	topic := report.TopicPeak(e.simulate("limit-1", "&partitions=30&replication.factor=3"))
-	e.says("With 30 partitions and 3 replicas, these %d GiB become %d0 GiB", rounded(peak, calc.GiB), rounded(topic, 10*calc.GiB))
+	e.says("With 30 partitions and 3 replicas, these %d GiB become %d0 GiB", rounded(peak, units.GiB), rounded(topic, 10*units.GiB))
 	busy := e.simulate("limit-1", "&produce=50MB/s&horizon=1d").Timeline.Peak().Allocated.Bytes
 	e.says("At 50 MB/s, that adds up to %d GB", rounded(busy-peak, 1e9))
-	e.says("default of %s days, but keeps no record for even %s", inWords(log.RetentionMs, calc.Day), inWords(a.Timeline.Ages().Readable.High/calc.Day+1, 1))
+	e.says("default of %s days, but keeps no record for even %s", inWords(log.RetentionMs, units.Day), inWords(a.Timeline.Ages().Readable.High/units.Day+1, 1))
 
 	compacted := e.simulate("cleaner-1", "")
 	keys, err := strconv.Atoi(compacted.Scenario.Input().Get("record.keys"))
 	require.NoError(t, err)
 	clean := compacted.Timeline.At(compacted.Timeline.Until()).Usage().Clean
-	e.says("The %d,000 keys below, with values of 1 KiB, need only %d MiB", keys/1000, rounded(clean, calc.MiB))
+	e.says("The %d,000 keys below, with values of 1 KiB, need only %d MiB", keys/1000, rounded(clean, units.MiB))
 	assert.Positive(t, compacted.Timeline.AtPeak().AwaitingLog, "the peak comes just after a cleaning")
 }
 
@@ -106,7 +107,7 @@ func TestEssayOnServices(t *testing.T) {
 	require.Positive(t, disk.Kept[0].Forced)
 	e.says("From %d %% disk usage", rounded(100*disk.Peak.Bytes, disk.Size))
 
-	var reserved []calc.Bytes
+	var reserved []units.Bytes
 	for _, picture := range []string{"reserved-1", "reserved-2", "reserved-3"} {
 		r := e.ask(answer.Service{ID: "ibm-event-streams"}, picture, "&storage=2TB").Reservation()
 		e.says("above %d %% of your storage", rounded(100*r.Limit, r.Storage))
@@ -125,7 +126,7 @@ func TestEssayOnAChange(t *testing.T) {
 	spaced := strings.NewReplacer("MB", " MB", "d", "").Replace
 	e.says("falls from %s to %s.", spaced(old.Get("topic.produce")), spaced(now.Get("topic.produce")))
 	e.says("from %s days to %s.", spaced(old.Get("retention.ms")), spaced(now.Get("retention.ms")))
-	e.says("deletes nothing for %d days", rounded(way.HighestAt, calc.Day))
+	e.says("deletes nothing for %d days", rounded(way.HighestAt, units.Day))
 	assert.Less(t, *way.Settled, way.Today)
 	assert.Equal(t, answer.Fails, a.Status)
 }

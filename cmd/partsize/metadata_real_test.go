@@ -17,8 +17,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -40,7 +40,7 @@ func TestRealBrokersMetadataRetention(t *testing.T) {
 	b.upload(t, "unfixed")
 	require.Equal(t, tieredRecords, b.count(t, "unfixed"))
 	b.eventually(t, "the metadata does not expire", func() bool {
-		return b.offset(t, calc.MetadataTopicName, earliest) == b.offset(t, calc.MetadataTopicName, latest)
+		return b.offset(t, core.MetadataTopicName, earliest) == b.offset(t, core.MetadataTopicName, latest)
 	})
 	require.Equal(t, tieredRecords, b.count(t, "unfixed"), "a running broker has the metadata in memory")
 	topics := fileWith(t, "topics.txt", b.Tool(t, "kafka-topics.sh", "--bootstrap-server", b.Address(1, kafkatest.Plaintext), "--describe"))
@@ -85,7 +85,7 @@ func TestRealBrokersMetadataRetention(t *testing.T) {
 func (b tieredBroker) testRestartNeeded(t *testing.T) {
 	compared := 0
 	for _, config := range b.configs(t, kmsg.ConfigResourceTypeBroker, "1") {
-		row, synonym, known := calc.SettingOf(config.Name)
+		row, synonym, known := core.SettingOf(config.Name)
 		if !known || !row.Broker && synonym == nil || strings.HasPrefix(config.Name, "rlmm.") {
 			continue
 		}
@@ -104,7 +104,7 @@ func (b tieredBroker) configs(t *testing.T, kind kmsg.ConfigResourceType, name s
 }
 
 func (b tieredBroker) metadataRetention(t *testing.T) string {
-	for _, config := range b.configs(t, kmsg.ConfigResourceTypeTopic, calc.MetadataTopicName) {
+	for _, config := range b.configs(t, kmsg.ConfigResourceTypeTopic, core.MetadataTopicName) {
 		if config.Name == "retention.ms" {
 			return *config.Value
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func jsonOfLine(t *testing.T, line string) (result any) {
@@ -52,7 +52,7 @@ func TestRemoteStorageHasTodaysDataAtAnyHorizon(t *testing.T) {
 	const tiering = "remote.storage.enable=true local.retention.ms=2d"
 	row := regexp.MustCompile(`Remote storage after (\d+) days ([\d.]+ \w?B) → ([\d.]+ \w?B)`)
 	gigabytes := func(text string) float64 {
-		size, err := calc.ParseBytes(text)
+		size, err := units.ParseBytes(text)
 		require.NoError(t, err)
 		return float64(size) / 1e9
 	}

@@ -16,8 +16,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -63,16 +63,16 @@ func (c plannedCluster) testPlacement(t *testing.T) {
 
 // checkAndDelete weights the replicas in each log directory with their planned sizes, and then deletes the topics.
 func (c plannedCluster) checkAndDelete(t *testing.T, plan *sizing.Result, how string) {
-	used := map[string]calc.Bytes{}
+	used := map[string]units.Bytes{}
 	request := kmsg.NewPtrDeleteTopicsRequest()
 	for _, topic := range plan.Topics {
 		replicas := topic.Partitions * topic.Replication
 		for _, path := range c.awaitReplicas(t, topic.Name, replicas) {
-			used[filepath.Dir(path)] += topic.Bytes / calc.Bytes(replicas)
+			used[filepath.Dir(path)] += topic.Bytes / units.Bytes(replicas)
 		}
 		request.Topics = append(request.Topics, kmsg.DeleteTopicsRequestTopic{Topic: &topic.Name})
 	}
-	fullest, disk := slices.Max(slices.Collect(maps.Values(used))), *plan.DiskBytes/calc.Bytes(len(c.LogDirs(1)))
+	fullest, disk := slices.Max(slices.Collect(maps.Values(used))), *plan.DiskBytes/units.Bytes(len(c.LogDirs(1)))
 	t.Logf("%s, created %s: %d %% of the disk", plan.Topics[0].Name, how, 100*fullest/disk)
 	assert.LessOrEqual(t, fullest, disk, how)
 

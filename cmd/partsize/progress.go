@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // progress is a status line for long work. It is shown only if standard error is a terminal.
@@ -40,7 +40,7 @@ func (p *progress) due() bool {
 func (p *progress) show(far string) {
 	if p.due() {
 		p.last, p.shown = time.Now(), true
-		fmt.Fprintf(p.out, "\r\x1b[Kpartsize: %s, %s", calc.Printable(p.what), calc.Printable(far))
+		fmt.Fprintf(p.out, "\r\x1b[Kpartsize: %s, %s", core.Printable(p.what), core.Printable(far))
 	}
 }
 

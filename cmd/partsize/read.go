@@ -7,11 +7,12 @@ import (
 	"io"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -73,8 +74,8 @@ type unresolvedJSON struct {
 type seriesRead struct {
 	Series struct {
 		Unit   kafkaconf.RateUnit `json:"unit"`
-		Epoch  *calc.Millis       `json:"epoch_ms"` // null if the file has no dates
-		Length calc.Millis        `json:"length_ms"`
+		Epoch  *units.Millis      `json:"epoch_ms"` // null if the file has no dates
+		Length units.Millis       `json:"length_ms"`
 		Rows   int64              `json:"rows"`
 		Total  int64              `json:"total"`
 		Pieces [][3]int64         `json:"pieces"` // start, length in ms, amount
@@ -109,7 +110,7 @@ func ratesOf(d *inventory.Document) (all []rateJSON) {
 // ibmRead is the output of the IBM Cloud CLI, and the storage that IBM Event Streams reserves for its topics.
 type ibmRead struct {
 	kafkaconf.Read
-	Reserved calc.Bytes `json:"reserved_bytes_total"`
+	Reserved units.Bytes `json:"reserved_bytes_total"`
 }
 
 func read(t *terminal, args []string) error {
@@ -124,7 +125,7 @@ func read(t *terminal, args []string) error {
 		return err
 	}
 	if settings, _ := splitArguments(names); len(settings) > 0 { // the value may be a password
-		return bad(`read takes only files; settings are for commands such as "partsize simulate"`, "%s=…: no such file", calc.Printable(settings[0].Key))
+		return bad(`read takes only files; settings are for commands such as "partsize simulate"`, "%s=…: no such file", core.Printable(settings[0].Key))
 	}
 	if len(names) == 0 {
 		return bad(`specify files, or "-" for standard input`, "read needs at least one file")
@@ -222,7 +223,7 @@ func (t *terminal) readOrStream(name string) (data []byte, series *inventory.Doc
 	p := t.progress("reading " + name)
 	defer p.end()
 	series = &inventory.Document{Format: kafkaconf.FormatSeries}
-	options := kafkaconf.SeriesOptions{Progress: func(n int64) { p.show(calc.Bytes(n).String()) }}
+	options := kafkaconf.SeriesOptions{Progress: func(n int64) { p.show(units.Bytes(n).String()) }}
 	if series.Series, series.Err = kafkaconf.ReadSeries(io.MultiReader(bytes.NewReader(data), file), options); series.Err != nil {
 		return nil, series, bad(formatsHint, "%s: %v", name, plainError(series.Err))
 	}
@@ -292,9 +293,9 @@ func (r *reading) checkTopics(d *inventory.Document) {
 		if invalid >= maxInvalid || len(t.Settings) < 2 {
 			continue
 		}
-		for _, p := range calc.Problems(calc.ValidateTopic(topic.Config)) {
-			alone := calc.Defaults()
-			if s, own := t.Setting(p.Key); own && alone.Set(s.Key, s.Value) == nil && calc.ValidateTopic(alone) == nil {
+		for _, p := range core.Problems(core.ValidateTopic(topic.Config)) {
+			alone := core.Defaults()
+			if s, own := t.Setting(p.Key); own && alone.Set(s.Key, s.Value) == nil && core.ValidateTopic(alone) == nil {
 				invalid++
 				r.Warnings = append(r.Warnings, s.Prefix("Apache Kafka rejects topic "+t.Name+": "+p.Error()))
 			}

@@ -1,9 +1,10 @@
 package main
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const formatsHint = `run "partsize help read" for the supported formats`
@@ -13,11 +14,11 @@ const maxSnapshotSize = 256 << 20
 
 func fileError(f inventory.File) error { return bad(formatsHint, "%s: %s", f.Name, f.Error) }
 
-func inventoryOptions(pairs []calc.Pair) inventory.Options {
+func inventoryOptions(pairs []core.Pair) inventory.Options {
 	options := inventory.Options{Names: provider.Names()}
 	for _, p := range pairs {
 		if p.Key == "kafka.version" {
-			options.Version, _ = calc.ParseVersion(p.Value) // an invalid version is reported with the other settings
+			options.Version, _ = units.ParseVersion(p.Value) // an invalid version is reported with the other settings
 		}
 	}
 	return options

@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -42,7 +42,7 @@ func readPlan(s inventory.Source) (*inventory.Document, error) {
 func splitRow(row answer.DocumentRow) (kafkaconf.TopicSettings, map[string]string) {
 	topic, workload := kafkaconf.TopicSettings{Name: row.Label()}, map[string]string{}
 	for _, p := range link.Override(row.Today, row.Settings) {
-		setting, _, known := calc.SettingOf(p.Key)
+		setting, _, known := core.SettingOf(p.Key)
 		switch count, err := units.ParseCount(p.Value); {
 		case p.Key == "partitions" && err == nil:
 			topic.Partitions = &count
@@ -51,7 +51,7 @@ func splitRow(row answer.DocumentRow) (kafkaconf.TopicSettings, map[string]strin
 		case known && setting.Own:
 			workload[p.Key] = p.Value
 		default:
-			var in calc.Input
+			var in core.Input
 			if setting.Key == p.Key && in.Set(p.Key, p.Value) == nil {
 				p.Value, _ = in.KafkaValue(p.Key)
 			}

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 	"github.com/partsize/partsize/cmd/partsize/formats"
@@ -59,8 +59,8 @@ var foreignStorageKeys = []string{"confluent.tier.local.hotset.ms", "log.retenti
 func TestEveryStorageKeyIsAppliedOrNamed(t *testing.T) {
 	t.Parallel()
 	keys := slices.Clone(foreignStorageKeys)
-	for _, row := range calc.Settings() {
-		if row.Own || row.Group == calc.NoEffect || row.Group == calc.Records {
+	for _, row := range core.Settings() {
+		if row.Own || row.Group == core.NoEffect || row.Group == core.Records {
 			continue
 		}
 		keys = append(keys, row.Key)
@@ -72,7 +72,7 @@ func TestEveryStorageKeyIsAppliedOrNamed(t *testing.T) {
 	for name, layout := range keyLayouts {
 		for _, key := range keys {
 			value := "2000000"
-			if row, _, ok := calc.SettingOf(key); ok && row.Kind != calc.KindSize && row.Kind != calc.KindDuration {
+			if row, _, ok := core.SettingOf(key); ok && row.Kind != core.KindSize && row.Kind != core.KindDuration {
 				value = row.Default
 			}
 			source := inventory.Source{Name: name, Data: []byte(fillLayout(layout, key, value))}

@@ -12,9 +12,10 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -23,7 +24,7 @@ type readPrinter struct{ *bufio.Writer }
 
 // line prints one line with control characters escaped.
 func (p readPrinter) line(format string, args ...any) {
-	fmt.Fprintln(p, calc.Printable(fmt.Sprintf(format, args...)))
+	fmt.Fprintln(p, core.Printable(fmt.Sprintf(format, args...)))
 }
 
 func printReadings(w io.Writer, all []reading) error {
@@ -67,7 +68,7 @@ func (p readPrinter) document(d *inventory.Document) {
 		p.measurements(shape)
 	}
 	for _, r := range d.Rates {
-		p.line("  topic %s: write throughput %s/s", r.Topic, calc.Bytes(r.BytesPerSecond).Decimal())
+		p.line("  topic %s: write throughput %s/s", r.Topic, units.Bytes(r.BytesPerSecond).Decimal())
 	}
 	if d.Series != nil {
 		p.series(d.Series)
@@ -95,9 +96,9 @@ func (p readPrinter) config(r *kafkaconf.Read, workloads map[string]map[string]s
 		}
 	}
 	if len(r.Sizes)+len(r.LogDirs) > 0 {
-		var sum calc.Bytes
+		var sum units.Bytes
 		for _, s := range r.Sizes {
-			sum += min(calc.Bytes(s.Size), math.MaxInt64-sum)
+			sum += min(units.Bytes(s.Size), math.MaxInt64-sum)
 		}
 		p.line("  %s in %s: %s of log data (%s)", english.Plural(len(r.Sizes), "replica", ""),
 			english.Plural(len(r.LogDirs), "log directory", "log directories"), sum, sum.Exact())
@@ -138,13 +139,13 @@ func (p readPrinter) values(values map[string]kafkaconf.Value) {
 // inUnits returns a size or a duration in readable units, or "" for other values.
 func inUnits(key string, v kafkaconf.Value) string {
 	n, whole := v.Int64()
-	row, synonym, ok := calc.SettingOf(key)
+	row, synonym, ok := core.SettingOf(key)
 	switch {
 	case !whole || !ok || n < 1000:
-	case row.Kind == calc.KindSize:
-		return fmt.Sprintf("  (%s, %s)", calc.Bytes(n), calc.Bytes(n).Decimal())
-	case row.Kind == calc.KindDuration && (synonym == nil || synonym.Unit <= 1):
-		return fmt.Sprintf("  (%s)", calc.Millis(n))
+	case row.Kind == core.KindSize:
+		return fmt.Sprintf("  (%s, %s)", units.Bytes(n), units.Bytes(n).Decimal())
+	case row.Kind == core.KindDuration && (synonym == nil || synonym.Unit <= 1):
+		return fmt.Sprintf("  (%s)", units.Millis(n))
 	}
 	return ""
 }
@@ -177,7 +178,7 @@ func (p readPrinter) segments(s *formats.Shape) {
 		p.line("  segment %s", text)
 	}
 	if s.Log != nil {
-		p.line("  %s in .log files, %s in all files", calc.Bytes(*s.Log).Exact(), calc.Bytes(*s.Apparent).Exact())
+		p.line("  %s in .log files, %s in all files", units.Bytes(*s.Log).Exact(), units.Bytes(*s.Apparent).Exact())
 	}
 }
 
@@ -187,7 +188,7 @@ func (p readPrinter) measurements(s *formats.Shape) {
 		if size.Broker != nil {
 			name += fmt.Sprintf(" on broker %d", *size.Broker)
 		}
-		p.line("  %-40s %s (%s)", name, calc.Bytes(size.Bytes), calc.Bytes(size.Bytes).Exact())
+		p.line("  %-40s %s (%s)", name, units.Bytes(size.Bytes), units.Bytes(size.Bytes).Exact())
 	}
 	if len(s.Ignored) > 0 {
 		p.line("  not partitions: %s", strings.Join(s.Ignored[:min(len(s.Ignored), 10)], ", "))
@@ -204,7 +205,7 @@ func (p readPrinter) measurements(s *formats.Shape) {
 func (p readPrinter) series(s *kafkaconf.Series) {
 	total := fmt.Sprintf("%d %s", s.Total(), strings.TrimSuffix(string(s.Unit), "/s"))
 	if s.Unit == kafkaconf.BytesPerSecond {
-		total += fmt.Sprintf(" (%s, %s)", calc.Bytes(s.Total()), calc.Bytes(s.Total()).Decimal())
+		total += fmt.Sprintf(" (%s, %s)", units.Bytes(s.Total()), units.Bytes(s.Total()).Decimal())
 	}
 	p.line("  %s in %s over %s", english.Plural(int(s.Rows), "row", ""), english.Plural(len(s.Pieces), "interval", ""), s.Length())
 	p.line("  %s in total", total)

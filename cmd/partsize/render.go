@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -130,10 +130,10 @@ func render(t *terminal, args []string) error {
 		errs = append(errs, in.readLink(links[0]))
 	}
 	if *view != "" {
-		settings = append(settings, calc.Pair{Key: link.View, Value: *view})
+		settings = append(settings, core.Pair{Key: link.View, Value: *view})
 	}
 	if *service != "" {
-		settings = append(settings, calc.Pair{Key: link.Service, Value: *service})
+		settings = append(settings, core.Pair{Key: link.Service, Value: *service})
 	}
 	for _, p := range settings {
 		errs = append(errs, in.set(p))
@@ -144,7 +144,7 @@ func render(t *terminal, args []string) error {
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
-	addFiles := func(source *card.Source, settings []calc.Pair) error {
+	addFiles := func(source *card.Source, settings []core.Pair) error {
 		if len(files) == 0 && input.topic == "" && (len(links) > 0 || !slices.ContainsFunc(settings, namesTopic)) {
 			return nil
 		}
@@ -164,7 +164,7 @@ func render(t *terminal, args []string) error {
 }
 
 // figure draws a command, or without one, the view of in. addFiles is as in [cardInput.variants].
-func (t *terminal) figure(command []string, in *cardInput, addFiles func(*card.Source, []calc.Pair) error) (*card.Figure, []string, error) {
+func (t *terminal) figure(command []string, in *cardInput, addFiles func(*card.Source, []core.Pair) error) (*card.Figure, []string, error) {
 	if command != nil {
 		return t.commandFigure(command, in)
 	}
@@ -193,13 +193,13 @@ func (t *terminal) printFigure(figure *card.Figure, p card.Placement, format str
 }
 
 // namesTopic reports whether a setting is NAME:key=value. A link has its own fields for the metadata topic.
-func namesTopic(p calc.Pair) bool {
+func namesTopic(p core.Pair) bool {
 	name, _, isNamed := strings.Cut(p.Key, ":")
-	return isNamed && name != calc.MetadataTopicName && name != "was"
+	return isNamed && name != core.MetadataTopicName && name != "was"
 }
 
 // addCardFiles reads files into a card's source. The settings override them.
-func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []string, settings []calc.Pair) error {
+func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []string, settings []core.Pair) error {
 	in := t.input(flags, files)
 	if in.Topic != "" && (source.View == card.Sizing || source.View == card.Cluster) {
 		return bad("remove --topic", "--topic: the %s view uses all topics of the files", source.View)
@@ -264,7 +264,7 @@ func askAsPlan(source *card.Source, q answer.Question) {
 type cardInput struct {
 	pairs    link.Pairs
 	typed    []string    // the keys that do not come from the link
-	given    []calc.Pair // the settings that override files
+	given    []core.Pair // the settings that override files
 	written  link.Pairs  // the same, under the names that were typed
 	vary     *variation
 	fields   string
@@ -322,7 +322,7 @@ func (in *cardInput) readLink(text string) (err error) {
 }
 
 // set applies a setting, an option of a link, the view, the theme, vary or fields.
-func (in *cardInput) set(p calc.Pair) (err error) {
+func (in *cardInput) set(p core.Pair) (err error) {
 	if key := figureKeyLike(p.Key); key != "" && key != p.Key {
 		return bad(fmt.Sprintf("did you mean %s?", key), "unknown setting %q", p.Key)
 	}
@@ -332,7 +332,7 @@ func (in *cardInput) set(p calc.Pair) (err error) {
 	if p.Key == fieldsKey {
 		return in.setFields(p.Value)
 	}
-	if p == (calc.Pair{Key: link.Today, Value: "steady-state"}) { // in a link, that key has the configs of pasted files
+	if p == (core.Pair{Key: link.Today, Value: "steady-state"}) { // in a link, that key has the configs of pasted files
 		p.Key = "today.state"
 	}
 	in.written = append(slices.Clip(in.written), p)
@@ -353,11 +353,11 @@ func (in *cardInput) setFields(list string) error {
 }
 
 // checkNotation reports a usual name, such as retention, with an invalid value. The card reports all other problems.
-func checkNotation(p calc.Pair) error {
+func checkNotation(p core.Pair) error {
 	if isSettingKey(p.Key) || link.IsOption(p.Key) || strings.Contains(p.Key, ":") {
 		return nil
 	}
-	if _, err := link.ReadSetting(p.Key, p.Value); err != nil && calc.Problems(err)[0].Problem != calc.ProblemUnknownSetting {
+	if _, err := link.ReadSetting(p.Key, p.Value); err != nil && core.Problems(err)[0].Problem != core.ProblemUnknownSetting {
 		return err
 	}
 	return nil
@@ -365,28 +365,28 @@ func checkNotation(p calc.Pair) error {
 
 // realSetting returns a setting under the key that a link has for it. The meaning of an option can depend on the service, so
 // it is read later, with all others.
-func realSetting(p calc.Pair) calc.Pair {
+func realSetting(p core.Pair) core.Pair {
 	if p.Key = provider.KafkasName(p.Key); link.IsOption(p.Key) {
 		return p
 	}
 	return link.WithKeys(link.Pairs{p})[0]
 }
 
-func (in *cardInput) apply(p calc.Pair) (err error) {
+func (in *cardInput) apply(p core.Pair) (err error) {
 	switch {
 	case p.Key == "":
 		return bad("write settings as key=value, such as retention.ms=7d", "a setting has no key")
 	case p.Value == "":
 		return bad("specify a value, or remove the setting", "%s has no value", p.Key)
-	case p.Key == calc.MetadataTopicName+":retention.ms":
+	case p.Key == core.MetadataTopicName+":retention.ms":
 		in.view = cmp.Or(in.view, card.Metadata)
-		return in.apply(calc.Pair{Key: "rlmm.config.remote.log.metadata.topic.retention.ms", Value: p.Value})
-	case strings.HasPrefix(p.Key, calc.MetadataTopicName+":"):
-		row := link.Topic{link.NameColumn: calc.MetadataTopicName}
-		link.TieredList.Set(row, strings.TrimPrefix(p.Key, calc.MetadataTopicName+":"), p.Value)
+		return in.apply(core.Pair{Key: "rlmm.config.remote.log.metadata.topic.retention.ms", Value: p.Value})
+	case strings.HasPrefix(p.Key, core.MetadataTopicName+":"):
+		row := link.Topic{link.NameColumn: core.MetadataTopicName}
+		link.TieredList.Set(row, strings.TrimPrefix(p.Key, core.MetadataTopicName+":"), p.Value)
 		rows := append(link.TieredList.Parse(in.pairs.Get(link.TieredTopics)), row)
 		in.view = cmp.Or(in.view, card.Metadata)
-		return in.apply(calc.Pair{Key: link.TieredTopics, Value: link.TieredList.Format(rows)})
+		return in.apply(core.Pair{Key: link.TieredTopics, Value: link.TieredList.Format(rows)})
 	case p.Key == link.View:
 		in.view = card.View(p.Value)
 	case p.Key == link.Theme:

@@ -9,8 +9,8 @@ import (
 
 	"github.com/agext/levenshtein"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -89,7 +89,7 @@ func (t *terminal) commandFigure(words []string, in *cardInput) (*card.Figure, [
 	args := words[1:]
 	if in.vary != nil {
 		for _, value := range in.vary.values {
-			drawn.Vary = append(drawn.Vary, calc.Pair{Key: in.vary.topic + in.vary.name, Value: value})
+			drawn.Vary = append(drawn.Vary, core.Pair{Key: in.vary.topic + in.vary.name, Value: value})
 		}
 		if c.name == "compare" && !describesToday(in.vary.name) { // the values may be the whole change
 			args = append(slices.Clip(args), "--with", drawn.Vary[0].Key+"="+drawn.Vary[0].Value)

@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
@@ -117,7 +117,7 @@ func TestFigureAgreesWithItsCommand(t *testing.T) {
 				at := slices.IndexFunc(form, func(word string) bool { return strings.HasPrefix(word, "*"+f.Name+"=") })
 				assert.Equal(t, words[at], f.Name+"="+f.Value)
 				words[at] = drawValues(random, form[at][1:])
-				source.Changes = append(source.Changes, calc.Pair{Key: f.Name, Value: strings.TrimPrefix(words[at], f.Name+"=")})
+				source.Changes = append(source.Changes, core.Pair{Key: f.Name, Value: strings.TrimPrefix(words[at], f.Name+"=")})
 				edited, err := card.New(source)
 				require.NoError(t, err, words)
 				assert.Equal(t, verdictIn(briefOfCommand(t, term, words).Headline), verdictIn(edited.Headline.String()), words)

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
@@ -83,7 +83,7 @@ func (b *block) edit(name, value string) (*card.Card, error) {
 	} else {
 		b.words[at] = name + "=" + value
 	}
-	b.source.Changes = append(link.Pairs(b.source.Changes).Without(name), calc.Pair{Key: name, Value: value})
+	b.source.Changes = append(link.Pairs(b.source.Changes).Without(name), core.Pair{Key: name, Value: value})
 	return card.New(b.source)
 }
 

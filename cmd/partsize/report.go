@@ -5,9 +5,9 @@ import (
 	"os"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 )
 
@@ -42,12 +42,12 @@ func (q *inquiry) commandsOf(a *answer.Answer) answer.Exported {
 }
 
 // inputsOf lists the files, the service and the settings of a report as they were typed.
-func inputsOf(in answer.Input) (all []calc.Pair) {
+func inputsOf(in answer.Input) (all []core.Pair) {
 	for _, f := range in.Files {
-		all = append(all, calc.Pair{Key: "file", Value: f.Name})
+		all = append(all, core.Pair{Key: "file", Value: f.Name})
 	}
 	if in.Service != "" {
-		all = append(all, calc.Pair{Key: "service", Value: in.Service})
+		all = append(all, core.Pair{Key: "service", Value: in.Service})
 	}
 	return append(all, in.Settings...)
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -128,7 +128,7 @@ func numberIn(t *testing.T, cell string) float64 {
 func sizeIn(t *testing.T, cell string) (size, digit float64) {
 	parts := sizeInCell.FindStringSubmatch(cell)
 	require.NotNil(t, parts, "%q is no size, or a negative one", cell)
-	unit, err := calc.ParseBytes("1" + parts[2])
+	unit, err := units.ParseBytes("1" + parts[2])
 	require.NoError(t, err)
 	digit = float64(unit)
 	if _, decimals, found := strings.Cut(parts[1], "."); found {

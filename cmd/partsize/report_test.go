@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -47,11 +47,11 @@ func (q handedOver) cost(t *testing.T, changes ...map[string]string) float64 {
 	for _, change := range changes {
 		maps.Copy(s, change)
 	}
-	disk, err := calc.ParseBytes(s["disk"])
+	disk, err := units.ParseBytes(s["disk"])
 	require.NoError(t, err)
 	brokers, _ := strconv.ParseFloat(s["brokers"], 64)
 	price, _ := strconv.ParseFloat(s["disk.price"], 64)
-	total := brokers * float64(disk) / float64(calc.GiB) * price
+	total := brokers * float64(disk) / float64(units.GiB) * price
 	if total >= 100 { // it has no cents
 		return math.Round(total)
 	}

@@ -16,9 +16,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/collectscript"
 	"github.com/partsize/partsize/cmd/partsize/internal/collect"
 )
@@ -130,7 +131,7 @@ func scan(t *terminal, args []string) error {
 	if connects && in.Problems == nil {
 		data, err := t.collect(options, *save)
 		if err != nil {
-			in.Problems = append(in.Problems, &calc.FieldError{Problem: err.Error()})
+			in.Problems = append(in.Problems, &units.FieldError{Problem: err.Error()})
 		} else {
 			in.Files = append(in.Files, inventory.Source{Name: cmp.Or(*save, "snapshot"), Data: data})
 			q.Unsaved, q.BootstrapServer = *save == "", options.BootstrapServer
@@ -140,7 +141,7 @@ func scan(t *terminal, args []string) error {
 	if err != nil {
 		return err
 	}
-	if a.Detail.(*answer.ScanResult).IsOld(calc.Millis(time.Now().UnixMilli())) {
+	if a.Detail.(*answer.ScanResult).IsOld(units.Millis(time.Now().UnixMilli())) {
 		t.report("warning: the input is over a day old, and all times count from then; scan again before you run a command")
 	}
 	if *save == "-" { // the snapshot is the output
@@ -160,16 +161,16 @@ func (t *terminal) printScript(flags *flag.FlagSet, others []string) error {
 }
 
 // checkScanFlags sets the size to free, and returns the mistakes in the flags.
-func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int) (problems []*calc.FieldError) {
+func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int) (problems []*units.FieldError) {
 	add := func(flag, value, problem, hint string) {
-		problems = append(problems, &calc.FieldError{Key: flag, Value: value, Problem: problem, Hint: hint})
+		problems = append(problems, &units.FieldError{Key: flag, Value: value, Problem: problem, Hint: hint})
 	}
 	if free != "" {
-		if q.Free, _ = calc.ParseBytes(free); q.Free <= 0 && strings.ContainsAny(free[len(free)-1:], "kKMGT") {
+		if q.Free, _ = units.ParseBytes(free); q.Free <= 0 && strings.ContainsAny(free[len(free)-1:], "kKMGT") {
 			add("--free", free, "the unit could be decimal or binary", "write a size such as 200GiB or 200GB")
 		} else if q.Free <= 0 {
 			add("--free", free, "not a size above 0", "write a size such as 200GiB or 200GB")
-		} else if _, err := strconv.Atoi(free); err == nil && q.Free < calc.MiB {
+		} else if _, err := strconv.Atoi(free); err == nil && q.Free < units.MiB {
 			add("--free", free, "has no unit", "write a size such as 200GiB or 200GB")
 		}
 	} else if q.On != "" {
@@ -188,14 +189,14 @@ func checkScanFlags(q *answer.Scan, free, save string, connects bool, files int)
 }
 
 // settingProblems returns the what-ifs that are invalid for any cluster.
-func settingProblems(settings []calc.Pair) (problems []*calc.FieldError) {
+func settingProblems(settings []core.Pair) (problems []*units.FieldError) {
 	for _, p := range settings {
 		key, value, err := readSetting(p)
 		isOfCluster := key == "move" || slices.ContainsFunc(clusterSettings(), func(s settingInfo) bool { return s.Key == key })
 		if !isSettingKey(key) && (err == nil || isOfCluster) { // only the question can check these
 			continue
 		}
-		for _, e := range calc.Problems(new(calc.Input).Set(key, value)) {
+		for _, e := range core.Problems(new(core.Input).Set(key, value)) {
 			e.Key = p.Key
 			problems = append(problems, e)
 		}
@@ -204,11 +205,11 @@ func settingProblems(settings []calc.Pair) (problems []*calc.FieldError) {
 }
 
 // snapshotProblems returns a problem for each snapshot among the files of a scan that connects.
-func snapshotProblems(files []inventory.Source) (problems []*calc.FieldError) {
+func snapshotProblems(files []inventory.Source) (problems []*units.FieldError) {
 	for _, f := range files {
 		if inventory.Detect(f.Data, f.Name) == "partsize-snapshot/1" {
-			problems = append(problems, &calc.FieldError{Key: "--bootstrap-server",
-				Problem: "cannot be combined with the snapshot " + calc.Printable(f.Name),
+			problems = append(problems, &units.FieldError{Key: "--bootstrap-server",
+				Problem: "cannot be combined with the snapshot " + core.Printable(f.Name),
 				Hint:    "remove one of them, or use --save FILE to write a new snapshot"})
 		}
 	}

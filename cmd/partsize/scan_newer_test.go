@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -156,7 +156,7 @@ func TestNewerTopicsReplaceOlder(t *testing.T) {
 	offline := strings.NewReplacer("Leader: 1", "Leader: none", "retention.ms=864000000", "retention.ms=-1,retention.bytes=5").Replace(twoPartitions)
 	r, brief := mustScan(t, append(rest, "older", offline, "newer", twoPartitions)...)
 	assert.Equal(t, "ok", brief.Status)
-	assert.Equal(t, []any{10 * calc.Day, calc.Bytes(-1)}, []any{*r.Topics[0].RetentionMs, *r.Topics[0].RetentionBytes})
+	assert.Equal(t, []any{10 * units.Day, units.Bytes(-1)}, []any{*r.Topics[0].RetentionMs, *r.Topics[0].RetentionBytes})
 	assert.Contains(t, r.Warnings, "newer: replaces the earlier output of kafka-topics.sh in older")
 
 	withID := func(id, retention string) string {

@@ -8,9 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -19,7 +20,7 @@ func scanTexts(t *testing.T, q answer.Scan, files ...string) (*answer.Answer, er
 	in := answer.Input{Read: formats.ReadFiles}
 	for i := 0; i < len(files); i += 2 {
 		if key, value, _ := strings.Cut(files[i+1], "="); files[i] == "" {
-			in.Settings = append(in.Settings, calc.Pair{Key: key, Value: value})
+			in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 		} else {
 			in.Files = append(in.Files, inventory.Source{Name: files[i], Data: []byte(files[i+1])})
 		}
@@ -66,7 +67,7 @@ func TestScanReadsFormsOfDf(t *testing.T) {
 		r, brief := mustScan(t, "paste", df)
 		require.Len(t, r.LogDirs, 1, df)
 		d := r.LogDirs[0]
-		assert.Equal(t, []calc.Bytes{100 * calc.GiB, 90 * calc.GiB}, []calc.Bytes{*d.Capacity, *d.VolumeUsed}, df)
+		assert.Equal(t, []units.Bytes{100 * units.GiB, 90 * units.GiB}, []units.Bytes{*d.Capacity, *d.VolumeUsed}, df)
 		assert.Nil(t, d.NotInReplicas, df)
 		assert.Empty(t, r.Findings, df)
 		assert.Equal(t, "unknown", brief.Status, df)
@@ -102,13 +103,13 @@ func TestScanJoinsTheFilesOfOneBroker(t *testing.T) {
 		r, brief := mustScan(t, files...)
 		require.Len(t, r.LogDirs, 1, name)
 		require.NotNil(t, r.LogDirs[0].NotInReplicas, name)
-		assert.Equal(t, []calc.Bytes{60 * calc.GiB, 30 * calc.GiB}, []calc.Bytes{*r.Topics[0].Bytes, *r.LogDirs[0].NotInReplicas}, name)
+		assert.Equal(t, []units.Bytes{60 * units.GiB, 30 * units.GiB}, []units.Bytes{*r.Topics[0].Bytes, *r.LogDirs[0].NotInReplicas}, name)
 		assert.Contains(t, r.Summary, "90 % full", name)
 		assert.Equal(t, "unknown", brief.Status, name)
 	}
 	r, _ := mustScan(t, "broker-1-du.txt", pastedDu, "broker-1-df.txt", pastedDf, "broker-2-du.txt", pastedDu, "broker-2-df.txt", pastedDf)
 	assert.Len(t, r.LogDirs, 2)
-	assert.Equal(t, 120*calc.GiB, *r.Topics[0].Bytes)
+	assert.Equal(t, 120*units.GiB, *r.Topics[0].Bytes)
 	_, err := scanTexts(t, answer.Scan{}, "a", pastedDu+pastedDu)
 	assert.ErrorContains(t, err, "nothing separates the hosts")
 }

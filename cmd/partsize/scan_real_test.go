@@ -18,8 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -114,12 +114,12 @@ func (c scannedCluster) dirOf(t *testing.T, partition string) string {
 }
 
 // logBytes returns the size of the segments of some topics in a directory, including those that wait for their removal.
-func logBytes(dir string, topics []string) (size calc.Bytes) {
+func logBytes(dir string, topics []string) (size units.Bytes) {
 	_ = filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		ofTopic := slices.ContainsFunc(topics,
 			func(topic string) bool { return strings.HasPrefix(filepath.Base(filepath.Dir(path)), topic+"-") })
 		if info, missing := os.Stat(path); err == nil && missing == nil && ofTopic && strings.Contains(entry.Name(), ".log") {
-			size += calc.Bytes(info.Size())
+			size += units.Bytes(info.Size())
 		}
 		return nil // files disappear meanwhile
 	})
@@ -140,7 +140,7 @@ func (c scannedCluster) apply(t *testing.T, r *answer.ScanResult, kind string) a
 	} else {
 		c.Shell(t, c.asAdmin(o.Commands...))
 	}
-	freed := func() calc.Bytes { return before - logBytes(r.Target.Path, o.Topics) }
+	freed := func() units.Bytes { return before - logBytes(r.Target.Path, o.Topics) }
 	assert.Eventually(t, func() bool { return freed() >= o.Freed }, 3*time.Minute, 100*time.Millisecond)
 	t.Logf("%s: promised %s within %s; freed %s after %s", o.Title, o.Freed, o.Within, freed(), time.Since(began).Round(time.Second/10))
 	if kind == "move" {
@@ -226,7 +226,7 @@ func (c scannedCluster) testFreeExpired(t *testing.T) {
 
 	// Before the command runs, a backfill writes the traffic of ten hours again. The topic has one replica, so no copy hides a loss.
 	c.fill(t, "audit", 0, 30, time.Minute)
-	size := func() calc.Bytes { return logBytes(r.Target.Path, o.Topics) }
+	size := func() units.Bytes { return logBytes(r.Target.Path, o.Topics) }
 	before := size()
 	assert.Contains(t, c.Shell(t, c.asAdmin(o.Commands...)), "low_watermark")
 	assert.Eventually(t, func() bool { return before-size() >= o.Freed }, 3*time.Minute, 100*time.Millisecond)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // An output of df can be older than the sizes, however many log directories share its volume.
@@ -48,7 +48,7 @@ func TestAVolumeUsesAtLeastItsReplicas(t *testing.T) {
 			continue
 		}
 		for _, dir := range r.LogDirs {
-			assert.Equal(t, new(calc.Bytes(want)*calc.GiB), dir.VolumeUsed, "seed %d: df shows %d, and replicas use %d", seed, shown, stored)
+			assert.Equal(t, new(units.Bytes(want)*units.GiB), dir.VolumeUsed, "seed %d: df shows %d, and replicas use %d", seed, shown, stored)
 		}
 	}
 }

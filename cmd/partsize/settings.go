@@ -10,11 +10,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const settingsHelp = `usage: partsize settings [KEY …] [--format text|json]
@@ -54,7 +55,7 @@ type settingInfo struct {
 	olderDefaults []string
 }
 
-func infoOf(s calc.Setting) settingInfo {
+func infoOf(s core.Setting) settingInfo {
 	info := settingInfo{
 		Key: s.Key, Label: s.Label, Group: string(s.Group), Type: s.Kind.String(), Default: s.Default, Values: validValues(s),
 		Description: s.Doc, NotSimulated: s.Why, Source: s.Source, Own: s.Own, Change: answer.ChangeOf(s.Key),
@@ -80,14 +81,14 @@ func infoOf(s calc.Setting) settingInfo {
 }
 
 // validValues describes the words or the range that a setting accepts.
-func validValues(s calc.Setting) string {
+func validValues(s core.Setting) string {
 	text := func(n int64) string { return strconv.FormatInt(n, 10) }
 	switch {
-	case s.Kind == calc.KindSize:
-		text = func(n int64) string { return calc.Bytes(n).Text() }
-	case s.Kind == calc.KindDuration:
-		text = func(n int64) string { return calc.Millis(n).Text() }
-	case s.Kind != calc.KindCount:
+	case s.Kind == core.KindSize:
+		text = func(n int64) string { return units.Bytes(n).Text() }
+	case s.Kind == core.KindDuration:
+		text = func(n int64) string { return units.Millis(n).Text() }
+	case s.Kind != core.KindCount:
 		return strings.Join(s.Words, ", ")
 	}
 	if s.Max == math.MaxInt64 {
@@ -161,7 +162,7 @@ func clusterSettings() (infos []settingInfo) {
 func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 	ofCluster := clusterSettings()
 	if len(keys) == 0 {
-		for _, s := range calc.Settings() {
+		for _, s := range core.Settings() {
 			infos = append(infos, infoOf(s))
 		}
 		return append(infos, ofCluster...), nil
@@ -169,7 +170,7 @@ func lookUpSettings(keys []string) (infos []settingInfo, err error) {
 	var unknown []error
 	for _, name := range keys {
 		key := keyOf(name)
-		if s, _, ok := calc.SettingOf(provider.KafkasName(key)); ok {
+		if s, _, ok := core.SettingOf(provider.KafkasName(key)); ok {
 			info := infoOf(s)
 			info.Change = answer.ChangeOf(provider.KafkasName(key)) // a broker default may need a restart
 			infos = append(infos, info)
@@ -198,7 +199,7 @@ func keyOf(name string) string {
 
 // readSetting returns the key and the value that an argument stands for, without its topic. With an error, the key is the
 // most likely one, and the value is as typed.
-func readSetting(p calc.Pair) (key, value string, err error) {
+func readSetting(p core.Pair) (key, value string, err error) {
 	name := p.Key[strings.LastIndexByte(p.Key, ':')+1:]
 	r, err := link.ReadSetting(name, p.Value)
 	if err != nil {

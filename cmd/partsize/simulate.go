@@ -4,9 +4,9 @@ import (
 	"flag"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const simulateHelp = `usage: partsize simulate [FILE …] [key=value …] [FLAGS]
@@ -89,7 +89,7 @@ func simulate(t *terminal, args []string) (*inquiry, error) {
 	in := t.input(source, others)
 	events, ok := eventLimit(*eventsFlag, format)
 	if !ok {
-		in.Problems = append(in.Problems, &calc.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
+		in.Problems = append(in.Problems, &units.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
 	t.details = t.details || *eventsFlag != "" && events != 0
 	return &inquiry{input: in, ask: simulating(events), format: format, listsAssumed: format == "csv"}, nil

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -29,14 +29,14 @@ func TestSuggestedSegmentsNameTheirRemoteCount(t *testing.T) {
 			_, out, _ := runWords(t, line)
 			found := suggestion.FindStringSubmatch(out)
 			require.NotNil(t, found, "%s\n%s", line, out)
-			roll, err := calc.ParseMillis(found[1])
+			roll, err := units.ParseMillis(found[1])
 			require.NoError(t, err)
 			count, err := strconv.ParseFloat(strings.ReplaceAll(found[2], " ", ""), 64)
 			require.NoError(t, err)
 			if found[3] != "" {
 				count *= 1e6
 			}
-			assert.InEpsilon(t, float64(calc.Millis(days*partitions)*calc.Day/roll), count, 0.05, line)
+			assert.InEpsilon(t, float64(units.Millis(days*partitions)*units.Day/roll), count, 0.05, line)
 		}
 		_, out, _ := runWords(t, "simulate retention=1h "+topic)
 		assert.Contains(t, out, "segment.ms=")
@@ -59,7 +59,7 @@ func TestMissedRetentionLeadsWithItsLimit(t *testing.T) {
 			_, out, _ := runWords(t, line)
 			named := regexp.MustCompile(`retention\.bytes=(\S+) keeps the retention time`).FindStringSubmatch(out)
 			require.NotNil(t, named, out)
-			limit, err := calc.ParseBytes(named[1])
+			limit, err := units.ParseBytes(named[1])
 			require.NoError(t, err, line)
 			assert.InEpsilon(t, needed*1_000_000, int64(limit), 0.02, line)
 

@@ -9,9 +9,10 @@ import (
 	"os"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // terminal is where a command reads and writes. Results are written to out, and everything else to err.
@@ -88,7 +89,7 @@ func (t *terminal) report(format string, args ...any) {
 	if !t.keepsKeys {
 		message = answer.UsualNames(message)
 	}
-	fmt.Fprintf(t.err, "partsize: %s\n", calc.Printable(message))
+	fmt.Fprintf(t.err, "partsize: %s\n", core.Printable(message))
 }
 
 // printJSON writes a value to standard output as indented JSON.
@@ -137,7 +138,7 @@ func readWithin(r io.Reader, name string, limit int64) ([]byte, error) {
 			return data, checkTextSize(data, name, limit)
 		}
 	}
-	return nil, bad("split it, or remove the parts that you do not need", "%s: the file is larger than the limit of %s", name, calc.Bytes(limit))
+	return nil, bad("split it, or remove the parts that you do not need", "%s: the file is larger than the limit of %s", name, units.Bytes(limit))
 }
 
 // open opens a file, or standard input for "-".
@@ -182,5 +183,5 @@ func checkTextSize(data []byte, name string, limit int64) error {
 	if bytes.Contains(data, []byte(format)) || bytes.Contains(data[:1024], []byte(inUTF16)) {
 		return nil
 	}
-	return bad("split it, or remove the parts that you do not need", "%s: the file is larger than %s", name, calc.Bytes(inventory.MaxSize))
+	return bad("split it, or remove the parts that you do not need", "%s: the file is larger than %s", name, units.Bytes(inventory.MaxSize))
 }

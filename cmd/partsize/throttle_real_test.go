@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -136,7 +136,7 @@ func (c *loadedCluster) moveAsSuggested(t *testing.T, m printedMove, hasEnded fu
 func (c *loadedCluster) fallBehind(t *testing.T, m printedMove) {
 	start := m.commands[slices.IndexFunc(m.commands, func(command string) bool { return strings.Contains(command, "--execute") })]
 	c.follow(t, m.prepare, []string{fmt.Sprint(start, " --throttle ", m.least/2)})
-	lag := func() calc.Bytes { return logBytes(c.LogDirs(2)[0], c.topics) - logBytes(c.LogDirs(1)[0], c.topics) }
+	lag := func() units.Bytes { return logBytes(c.LogDirs(2)[0], c.topics) - logBytes(c.LogDirs(1)[0], c.topics) }
 	time.Sleep(15 * time.Second) // a new quota lets a first burst through
 	first := lag()
 	time.Sleep(45 * time.Second)

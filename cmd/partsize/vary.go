@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -27,7 +27,7 @@ type variation struct {
 }
 
 func isSettingKey(key string) bool {
-	_, _, ok := calc.SettingOf(key)
+	_, _, ok := core.SettingOf(key)
 	return ok
 }
 
@@ -54,7 +54,7 @@ func (in *cardInput) setVary(text string) error {
 		values[i] = strings.TrimSpace(values[i])
 	}
 	vary := &variation{topic, name, values}
-	first := realSetting(calc.Pair{Key: name, Value: values[0]})
+	first := realSetting(core.Pair{Key: name, Value: values[0]})
 	if err := checkNotation(first); err != nil {
 		return fmt.Errorf("vary: %w", err)
 	}
@@ -80,13 +80,13 @@ func (in *cardInput) setVary(text string) error {
 // variant returns the input for one value of vary, and the change to try on it. An option, such as the moment to draw, and
 // the metadata topic describe no measured log, so they are part of the input.
 func (in cardInput) variant(value string) (_ cardInput, err error) {
-	p := calc.Pair{Key: in.vary.name, Value: value}
+	p := core.Pair{Key: in.vary.name, Value: value}
 	if err := checkNotation(realSetting(p)); err != nil {
 		return in, err
 	}
 	p = link.WithKeys(append(link.Pairs{realSetting(p)}, in.pairs.Only(link.Service)...))[0]
 	p.Key = in.vary.topic + p.Key
-	if link.IsOption(p.Key) || in.vary.topic == calc.MetadataTopicName+":" {
+	if link.IsOption(p.Key) || in.vary.topic == core.MetadataTopicName+":" {
 		in.typed, in.given = slices.Clone(in.typed), slices.Clone(in.given)
 		err = in.set(p)
 	} else {
@@ -96,7 +96,7 @@ func (in cardInput) variant(value string) (_ cardInput, err error) {
 }
 
 // variants returns the scenario for each value of vary, or the only one. addFiles may be nil.
-func (in *cardInput) variants(addFiles func(source *card.Source, settings []calc.Pair) error) (all []card.Variant, err error) {
+func (in *cardInput) variants(addFiles func(source *card.Source, settings []core.Pair) error) (all []card.Variant, err error) {
 	values := []string{""}
 	if in.vary != nil {
 		values = in.vary.values

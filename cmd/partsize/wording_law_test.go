@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -55,7 +55,7 @@ func drawPlan(seed int) drawnPlan {
 // leadingResult is what a headline says about the fullest disk. It has the share, the time until it is full, or both.
 type leadingResult struct {
 	share      string
-	fullAfter  calc.Millis
+	fullAfter  units.Millis
 	conditions []string
 }
 
@@ -73,7 +73,7 @@ func resultOfHeadline(headline string) (r leadingResult) {
 	}
 	if m := leadingTime.FindStringSubmatch(headline); m != nil {
 		for _, part := range timePart.FindAllString(m[1], -1) {
-			length, _ := calc.ParseMillis(strings.ReplaceAll(part, " ", "")) // 0 fails the comparison
+			length, _ := units.ParseMillis(strings.ReplaceAll(part, " ", "")) // 0 fails the comparison
 			r.fullAfter += length
 		}
 	}
@@ -130,7 +130,7 @@ func TestCommandsLeadWithOneResult(t *testing.T) {
 				}
 				got := resultOfHeadline(headline)
 				if got.fullAfter > 0 { // a cluster knows the time only to an interval of its simulation
-					assert.InDelta(t, int64(want.fullAfter), int64(got.fullAfter), float64(calc.Hour), "%s: %s", name, headline)
+					assert.InDelta(t, int64(want.fullAfter), int64(got.fullAfter), float64(units.Hour), "%s: %s", name, headline)
 				} else {
 					assert.Equal(t, want.share, got.share, "%s: %s", name, headline)
 				}

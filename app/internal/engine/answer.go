@@ -8,10 +8,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() {
@@ -34,7 +35,7 @@ func (j *job) topicBrief() view.Brief {
 	ctx, scenario := j.load(j.Settings, j.Options.Without(link.Baseline))
 	var q answer.Question = answer.Partition{}
 	if pinned, _ := link.Parse(j.Options.Get(link.Baseline)); j.Options.Get(link.Baseline) != "" && !slices.Equal(pinned.Entered(), j.Settings) {
-		if _, err := calc.NewScenario(pinned.Settings); err == nil { // the answer reports an invalid one
+		if _, err := core.NewScenario(pinned.Settings); err == nil { // the answer reports an invalid one
 			q = answer.Compare{With: scenario}
 			ctx, scenario = j.load(pinned.Entered(), j.Options.Without(link.Baseline))
 		}
@@ -69,9 +70,9 @@ func (j *job) answer() view.Answer {
 }
 
 // notSimulated lists the settings that the user gave and the model does not follow.
-func notSimulated(a *calc.Answer) (notices []view.Notice) {
+func notSimulated(a *core.Answer) (notices []view.Notice) {
 	for _, n := range a.NotFollowed {
-		if _, _, known := calc.SettingOf(n.Key); known { // the store reports unknown keys
+		if _, _, known := core.SettingOf(n.Key); known { // the store reports unknown keys
 			level := view.Warning
 			if n.Key == "remote.storage.enable" { // it is simulated, apart from the details that Why names
 				level = view.Info
@@ -82,16 +83,16 @@ func notSimulated(a *calc.Answer) (notices []view.Notice) {
 	return notices
 }
 
-func peakFigure(a *calc.Answer) view.Figure {
+func peakFigure(a *core.Answer) view.Figure {
 	peak, label := a.Timeline.Peak().Allocated, "Peak per partition"
 	if a.Scenario.Skewed() {
 		label = "Peak, hottest partition"
 	}
-	return figureIn(answer.UnitsOf(a), "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, calc.Minute)))
+	return figureIn(answer.UnitsOf(a), "peak", label, peak.Bytes, "", fmt.Sprintf("first reached at %s", report.Clock(peak.At, units.Minute)))
 }
 
 // totalFigure is the peak per broker if there is a broker count or a disk, and the topic's peak otherwise.
-func totalFigure(a *calc.Answer) view.Figure {
+func totalFigure(a *core.Answer) view.Figure {
 	if _, given := a.Scenario.Brokers(); !given && a.Disk == nil {
 		return topicFigure(a)
 	}
@@ -104,11 +105,11 @@ func totalFigure(a *calc.Answer) view.Figure {
 	return figureIn(answer.UnitsOf(a), "broker", "Peak per broker", report.BrokerPeak(a), "", caption)
 }
 
-func topicFigure(a *calc.Answer) view.Figure {
+func topicFigure(a *core.Answer) view.Figure {
 	return figureIn(answer.UnitsOf(a), "all", "Peak for the topic", report.TopicPeak(a), report.OfAll, report.Copies(a.Scenario))
 }
 
-func oldestFigure(a *calc.Answer) view.Figure {
+func oldestFigure(a *core.Answer) view.Figure {
 	f := view.Figure{ID: "oldest", Label: "Oldest record", Value: view.Parts("–"), Caption: view.Parts("no segment expires")}
 	if ages := a.Timeline.Ages().Readable; !ages.Empty() {
 		low, high := report.Spans(ages.Low, ages.High)
@@ -123,7 +124,7 @@ func oldestFigure(a *calc.Answer) view.Figure {
 	return f
 }
 
-func segmentsFigure(a *calc.Answer) view.Figure {
+func segmentsFigure(a *core.Answer) view.Figure {
 	counts := a.Timeline.Counts()
 	return view.Figure{ID: "segments", Label: "Segments per partition",
 		Value:   []view.Part{{Text: report.Number(counts.Segments), Breakdown: report.OfSegments}},
@@ -131,7 +132,7 @@ func segmentsFigure(a *calc.Answer) view.Figure {
 	}
 }
 
-func steadyFigure(a *calc.Answer) view.Figure {
+func steadyFigure(a *core.Answer) view.Figure {
 	f := view.Figure{ID: "steady", Label: "Steady-state range"}
 	band, ok := a.Timeline.Band()
 	if !ok {

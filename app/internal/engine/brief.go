@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file converts what every answer has, its brief and its tables, to the data that the page draws.
@@ -62,7 +63,7 @@ func headline(b answer.Brief) view.Words {
 func noAnswer(invalid *answer.Invalid) view.Brief {
 	v := view.Brief{Status: "unknown", Level: view.Unknown, Headline: view.Plain("This input does not answer the question")}
 	for _, p := range invalid.Problems {
-		v.Causes = append(v.Causes, markKeys(view.Sentence(calc.Printable(p.Text))))
+		v.Causes = append(v.Causes, markKeys(view.Sentence(core.Printable(p.Text))))
 	}
 	return v
 }
@@ -72,20 +73,20 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 	const most = 4
 	bars = slices.DeleteFunc(slices.Clone(bars), func(b answer.Bar) bool { return b.Size == 0 })
 	bars = bars[:min(len(bars), most)]
-	var scale calc.Bytes
+	var scale units.Bytes
 	for _, b := range bars {
 		scale = max(scale, b.Size, b.Used, b.Peak)
 	}
 	for _, b := range bars {
 		peak := max(b.Used, b.Peak)
 		label := cmp.Or(b.Caption, b.Label)
-		g := chart.Gauge{Label: label, Parts: []calc.Bytes{peak}, Light: true, Capacity: b.Size, Limit: a.UsageLimit(b.Size), Scale: scale}
+		g := chart.Gauge{Label: label, Parts: []units.Bytes{peak}, Light: true, Capacity: b.Size, Limit: a.UsageLimit(b.Size), Scale: scale}
 		if b.Aside && a.Instance != nil { // a service has its own limit
 			g.Limit = 0
 		} else if peak > g.Limit {
-			g.Parts = []calc.Bytes{g.Limit, peak - g.Limit}
+			g.Parts = []units.Bytes{g.Limit, peak - g.Limit}
 		}
-		gauge := view.Gauge{Label: calc.Printable(label), Note: b.Note, Level: levels[a.Sign()], Chart: chart.Bar(g)}
+		gauge := view.Gauge{Label: core.Printable(label), Note: b.Note, Level: levels[a.Sign()], Chart: chart.Bar(g)}
 		if isUnknown := peak == 0 && b.Aside && b.Note != ""; !isUnknown {
 			gauge.Amount, gauge.Share = b.Percent(), sizeText(a.Units(), peak)
 		}
@@ -117,8 +118,8 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 		return action, false
 	}
 	action.Key, action.Value = pairs[0].Key, link.Encode(pairs)
-	keepsMetadata := len(pairs) == 1 && action.Key == calc.MetadataTopicName+":retention.ms" // that key fills a phone's line
-	if time, err := calc.ParseMillis(pairs[0].Value); keepsMetadata && err == nil && time > 0 {
+	keepsMetadata := len(pairs) == 1 && action.Key == core.MetadataTopicName+":retention.ms" // that key fills a phone's line
+	if time, err := units.ParseMillis(pairs[0].Value); keepsMetadata && err == nil && time > 0 {
 		action.Figure = spelledOut(time)
 		action.Label = fmt.Sprintf("Keep metadata for %s", action.Figure)
 	}
@@ -167,7 +168,7 @@ func (j *job) topicAndKey(text string) (topic, key string) {
 
 // gap replaces the setting that completes a gap with a button that leads to its field.
 func (j *job) gap(g answer.Gap) view.Gap {
-	v := view.Gap{Missing: calc.Printable(g.Missing), Command: g.Command, Advice: calc.Printable(g.Advice), Script: g.Script}
+	v := view.Gap{Missing: core.Printable(g.Missing), Command: g.Command, Advice: core.Printable(g.Advice), Script: g.Script}
 	if g.Script {
 		v.Advice = "Add the output of collect.sh."
 	}
@@ -204,7 +205,7 @@ func tables(a *answer.Answer) (all []view.Table) {
 func warningNotices(warnings []string) (notices []view.Notice) {
 	const most = 8
 	for _, warning := range warnings[:min(len(warnings), most)] {
-		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(calc.Printable(warning))))
+		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(core.Printable(warning))))
 	}
 	if more := len(warnings) - most; more > 0 {
 		notices = append(notices, view.Noticef(view.Warning, "%s", fmt.Sprintf("%d more warnings are in the JSON under Export.", more)))

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The panels in this file describe the partition at the cursor.
@@ -65,11 +65,11 @@ func listing(files []view.DirEntry) (chunks []string) {
 
 func (j *job) record() (v view.Record) {
 	r := j.run()
-	at, record := j.seek(r), calc.Offset(-1)
+	at, record := j.seek(r), units.Offset(-1)
 	if text := j.Options.Get(link.Record); text != "" {
 		record, v.Problem = report.Asked(&r.Answer, r.look, at, text)
 	}
-	stay, ok := report.StayOf(&r.Answer, r.look, at, calc.Offset(j.Index), record, j.alive)
+	stay, ok := report.StayOf(&r.Answer, r.look, at, units.Offset(j.Index), record, j.alive)
 	if !ok {
 		return v
 	}

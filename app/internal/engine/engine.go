@@ -7,11 +7,13 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Engine answers requests. It caches recent simulations, but a response depends only on its request.
@@ -144,22 +146,22 @@ func (j *job) ask(ctx context.Context, s *answer.Scenario, q answer.Question) (*
 // topicCache holds the main topic of the last request. Loading it simulates the other topics.
 type topicCache struct {
 	key   string
-	input calc.Input
+	input core.Input
 }
 
 // input returns the request's main topic, on its brokers and among its other topics.
-func (j *job) input() calc.Input {
+func (j *job) input() core.Input {
 	if key := fmt.Sprint(j.Settings, j.clusterOptions(), j.Options.Get(link.Unknown)); key != j.topic.key {
 		j.topic = topicCache{key, j.inputOf(j.Settings)}
 	}
 	return j.topic.input
 }
 
-func (j *job) inputOf(settings link.Pairs) calc.Input {
+func (j *job) inputOf(settings link.Pairs) core.Input {
 	return j.topicOf(j.load(settings, j.Options))
 }
 
-func (j *job) topicOf(ctx context.Context, s *answer.Scenario) calc.Input {
+func (j *job) topicOf(ctx context.Context, s *answer.Scenario) core.Input {
 	topic, _ := s.Topic(ctx) // the form reports invalid options, and the simulation invalid settings
 	j.check()
 	return topic.Input
@@ -171,21 +173,21 @@ func (j *job) clusterOptions() link.Pairs {
 }
 
 // simulate runs a scenario without caching it.
-func (j *job) simulate(s calc.Scenario) (calc.Answer, bool) {
-	a := calc.RunWith(s, func(at calc.Millis) bool { return j.advance(int64(at), int64(s.Horizon())) })
+func (j *job) simulate(s core.Scenario) (core.Answer, bool) {
+	a := core.RunWith(s, func(at units.Millis) bool { return j.advance(int64(at), int64(s.Horizon())) })
 	return a, !j.canceled
 }
 
 // run is a finished simulation, with the charts that were last drawn from it.
 type run struct {
-	calc.Answer
+	core.Answer
 	key  string
 	look *report.Look
 
 	chart    *report.Chart
 	chartKey string
 	lanes    *report.LanePlay
-	outages  map[calc.Outage]*calc.OutageEffect
+	outages  map[sim.Outage]*sim.OutageEffect
 }
 
 // cachedRuns covers the scenario, its baseline, and the scenario with a service's defaults.
@@ -203,20 +205,20 @@ func (j *job) run() *run {
 	return r
 }
 
-func (j *job) runOf(in calc.Input) (*run, error) {
+func (j *job) runOf(in core.Input) (*run, error) {
 	key := view.Fragment(link.State{Settings: in}) + fmt.Sprint(in.Assumed(), j.clusterOptions())
 	if i := slices.IndexFunc(j.runs, func(r *run) bool { return r.key == key }); i >= 0 {
 		r := j.runs[i]
 		j.runs = slices.Insert(slices.Delete(j.runs, i, i+1), 0, r)
 		return r, nil
 	}
-	scenario, err := calc.NewScenario(in)
+	scenario, err := core.NewScenario(in)
 	if err != nil {
 		return nil, err
 	}
 	a, _ := j.simulate(scenario)
 	j.check()
-	r := &run{Answer: a, key: key, look: answer.NewLook(&a), outages: map[calc.Outage]*calc.OutageEffect{}}
+	r := &run{Answer: a, key: key, look: answer.NewLook(&a), outages: map[sim.Outage]*sim.OutageEffect{}}
 	j.runs = slices.Insert(j.runs[:min(len(j.runs), cachedRuns-1)], 0, r)
 	return r, nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/cmd/partsize/formats"
@@ -133,7 +133,7 @@ func TestGarbageInSettingsKeepsTheLastResult(t *testing.T) {
 	t.Parallel()
 	p := open(t, small)
 	valid := p.Valid
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		for _, value := range garbage {
 			p.Set(row.Key, value)
 			again, problems := link.Parse(p.Link())

@@ -14,8 +14,8 @@ import (
 
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -72,7 +72,7 @@ func (e entered) arguments() answer.Input {
 	for _, row := range e.rows {
 		in.Topics = append(in.Topics, row.Name)
 		for _, p := range row.Settings {
-			in.Settings = append(in.Settings, calc.Pair{Key: row.Name + ":" + p.Key, Value: p.Value})
+			in.Settings = append(in.Settings, core.Pair{Key: row.Name + ":" + p.Key, Value: p.Value})
 		}
 	}
 	return in

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // This file handles scenarios without a throughput. Their simulation is only an example, so nothing may predict from it.
@@ -16,7 +16,7 @@ var volumeActions = []view.Action{
 }
 
 // exampleLabel returns the label of everything that shows an example, or "" if the answer has a throughput.
-func exampleLabel(a *calc.Answer) string {
+func exampleLabel(a *core.Answer) string {
 	if a.Scenario.Input().HasThroughput() {
 		return ""
 	}
@@ -24,7 +24,7 @@ func exampleLabel(a *calc.Answer) string {
 }
 
 // drawn returns the answer that charts are drawn from. An example has no disk, because its line would predict a full disk.
-func drawn(a *calc.Answer) *calc.Answer {
+func drawn(a *core.Answer) *core.Answer {
 	if exampleLabel(a) == "" {
 		return a
 	}
@@ -34,7 +34,7 @@ func drawn(a *calc.Answer) *calc.Answer {
 }
 
 // markExample labels the figures of an example.
-func markExample(a *calc.Answer, figures []view.Figure) {
+func markExample(a *core.Answer, figures []view.Figure) {
 	if exampleLabel(a) == "" {
 		return
 	}
@@ -44,7 +44,7 @@ func markExample(a *calc.Answer, figures []view.Figure) {
 }
 
 // labelExample adds the label of an example to a chart's legend, which embeds and exported pictures include.
-func labelExample(a *calc.Answer, c *view.Chart) {
+func labelExample(a *core.Answer, c *view.Chart) {
 	if label := exampleLabel(a); label != "" {
 		c.Legend = slices.Insert(c.Legend, 0, view.LegendItem{Label: label})
 	}

@@ -8,9 +8,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what the page adds to the files of a running cluster: the size of each disk.
@@ -19,7 +20,7 @@ import (
 type disk struct {
 	name, key string // of its first log directory, and of the setting that resizes it
 	broker    string
-	used      calc.Bytes
+	used      units.Bytes
 	hasSize   bool
 	hasID     bool // its broker has, so that every question accepts key
 }
@@ -101,10 +102,10 @@ func (j *job) sizedDisks() []disk {
 	return all
 }
 
-func diskSize(text string) (size calc.Bytes, valid bool) {
+func diskSize(text string) (size units.Bytes, valid bool) {
 	read, err := link.ReadSetting("disk", text)
 	if err == nil {
-		size, err = calc.ParseBytes(read.Value)
+		size, err = units.ParseBytes(read.Value)
 	}
 	return size, err == nil && size > 0
 }
@@ -130,6 +131,6 @@ func (j *job) diskProblems() []view.Problem {
 	if strings.Contains(j.typedDisk, "i") {
 		used = fullest.used.String()
 	}
-	text := fmt.Sprintf("Enter a larger size for each disk, because %s already stores %s.", calc.Printable(fullest.name), used)
+	text := fmt.Sprintf("Enter a larger size for each disk, because %s already stores %s.", core.Printable(fullest.name), used)
 	return []view.Problem{{Field: view.EachDisk, Text: text}}
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/report"
 )
 
@@ -26,7 +26,7 @@ var places = map[string]string{
 // forPage replaces the arguments of the CLI with their places on the page.
 func forPage(text string) string {
 	var b strings.Builder
-	for _, span := range answer.Marks(calc.Printable(text)) {
+	for _, span := range answer.Marks(core.Printable(text)) {
 		if span.Key && span.Text == view.MaxDiskKey { // its field shows no key
 			span.Text = "“" + view.MaxDiskLabel + "”"
 		}

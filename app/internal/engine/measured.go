@@ -4,19 +4,19 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() { handle(view.MeasuredPanel, (*job).measured) }
 
 // rateSetting returns a throughput as a value of a setting: per second, or per day if it is very low.
-func rateSetting(units answer.Units, rate calc.Rate) string {
-	perSecond := float64(rate.Amount()) * float64(calc.Second) / float64(max(rate.Per(), 1))
-	text := units.Size(calc.Bytes(perSecond)) + "/s"
+func rateSetting(sizeUnits answer.Units, rate units.Rate) string {
+	perSecond := float64(rate.Amount()) * float64(units.Second) / float64(max(rate.Per(), 1))
+	text := sizeUnits.Size(units.Bytes(perSecond)) + "/s"
 	if perSecond < 100 {
-		text = units.Size(calc.Bytes(perSecond*86400)) + "/d"
+		text = sizeUnits.Size(units.Bytes(perSecond*86400)) + "/d"
 	}
 	return strings.Join(strings.Fields(text), "")
 }
@@ -37,7 +37,7 @@ func (j *job) inferredRate(topic string) string {
 		return ""
 	}
 	text, _ := j.topicOf(j.load(state.Entered(), state.Options.Without(link.MoreTopics))).Given("topic.produce")
-	if rate, err := calc.ParseRate(text); err == nil {
+	if rate, err := units.ParseRate(text); err == nil {
 		return rateSetting(answer.DecimalUnits(), rate)
 	}
 	return ""

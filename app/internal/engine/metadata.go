@@ -7,11 +7,12 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() { handle(view.MetadataPanel, (*job).metadata) }
@@ -26,7 +27,7 @@ func (j *job) metadata() (v view.Metadata) {
 		}
 		return v
 	}
-	f := *a.Detail.(*calc.MetadataFinding) // a link always has a topic to check
+	f := *a.Detail.(*core.MetadataFinding) // a link always has a topic to check
 	hasMain := f.Topics[0].Name == link.MainTopicName(j.Settings)
 	v.Premise = j.metadataPremise(a.Assumed, hasMain)
 	v.Brief, v.Tables = j.brief(a), tables(a)
@@ -56,10 +57,10 @@ func (j *job) metadata() (v view.Metadata) {
 }
 
 // sharedMetadata names the tiered topic that needs the metadata for the longest time.
-func sharedMetadata(topics []calc.TopicRisk) string {
-	longest := slices.MaxFunc(topics, func(a, b calc.TopicRisk) int { return cmp.Compare(a.Retention, b.Retention) })
-	name := calc.Printable(view.Clip(longest.Name))
-	if longest.Retention == calc.Never {
+func sharedMetadata(topics []core.TopicRisk) string {
+	longest := slices.MaxFunc(topics, func(a, b core.TopicRisk) int { return cmp.Compare(a.Retention, b.Retention) })
+	name := core.Printable(view.Clip(longest.Name))
+	if longest.Retention == units.Never {
 		return fmt.Sprintf("All tiered topics share this metadata. %s has no retention time.", name)
 	}
 	return fmt.Sprintf("All tiered topics share this metadata. %s keeps its segments longest: %s.", name, spelledOut(longest.Retention))
@@ -79,13 +80,13 @@ func (j *job) orphans() report.Danger {
 	if key := fmt.Sprint(*j.Orphans); j.risks.key != key {
 		ctx, scenario := j.load(j.Orphans.Settings, j.Orphans.Options)
 		a, _ := j.ask(ctx, scenario, answer.Metadata{}) // this input has been checked before
-		j.risks = riskCache{key, report.DangerOf(a.Detail.(*calc.MetadataFinding))}
+		j.risks = riskCache{key, report.DangerOf(a.Detail.(*core.MetadataFinding))}
 	}
 	return j.risks.danger
 }
 
 // metadataPremise says which topics were checked, and with which throughput. hasMain reports whether the main topic is one.
-func (j *job) metadataPremise(assumed []calc.Assumption, hasMain bool) string {
+func (j *job) metadataPremise(assumed []core.Assumption, hasMain bool) string {
 	var sentences []string
 	if !hasMain {
 		sentences = append(sentences, "This topic is not tiered, so the check covers only the other topics that are.")

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -48,7 +48,7 @@ func sharedMetadataOf(files *inventory.Inventory, typed view.Pairs, known []stri
 	_, brokers := link.SplitSettings(link.Override(linked.Shared, typed))
 	shared.Configs = view.Pairs{}.With("retention.ms", brokers.Get(view.MetadataRetention)).With("retention.bytes", brokers.Get("log.retention.bytes"))
 	shared.OnlyProperty = shared.Configs.Get("retention.ms") != "" && typed.Get(view.MetadataRetention) == ""
-	i := slices.IndexFunc(files.Topics, func(t inventory.Topic) bool { return t.Name == calc.MetadataTopicName })
+	i := slices.IndexFunc(files.Topics, func(t inventory.Topic) bool { return t.Name == core.MetadataTopicName })
 	if i < 0 {
 		return shared
 	}

@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() { handle(view.PastePanel, (*job).paste) }
@@ -26,7 +27,7 @@ type pasted struct {
 }
 
 func (j *job) readPasted() pasted {
-	version, _ := calc.ParseVersion(j.Settings.Get("kafka.version"))
+	version, _ := units.ParseVersion(j.Settings.Get("kafka.version"))
 	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true, ReadOnlyInventory: true,
 		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 			options.Version = version // its bounds apply, unless the files name another
@@ -90,7 +91,7 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 	var keys, set []string
 	for _, p := range pasted {
 		set = append(set, p.Key)
-		switch row, synonym, _ := calc.SettingOf(p.Key); {
+		switch row, synonym, _ := core.SettingOf(p.Key); {
 		case synonym != nil: // a broker setting replaces the earlier one in any unit
 			for _, other := range row.Inherits {
 				keys = append(keys, other.Key)
@@ -108,7 +109,7 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 		}
 	}
 	if topic != nil && (len(topic.Settings) > 0 || topic.Partitions != nil) { // what it omits is not overridden
-		for _, row := range calc.Settings() {
+		for _, row := range core.Settings() {
 			if !row.Broker && !row.Own && row.Key != "partitions" && row.Key != "replication.factor" {
 				keys = append(keys, row.Key)
 			}
@@ -130,7 +131,7 @@ func withOrigins(settings, origins view.Pairs) view.Pairs {
 // pasteDescription replaces the whole scenario.
 func (j *job) pasteDescription(s link.Contents) view.Paste {
 	v, main := j.pasteTopics(s, "partsize-cluster/1")
-	for _, row := range calc.Settings() { // none of the earlier ones applies
+	for _, row := range core.Settings() { // none of the earlier ones applies
 		v.Settings = append(v.Settings, view.Pair{Key: row.Key})
 		for _, synonym := range row.Inherits {
 			v.Settings = append(v.Settings, view.Pair{Key: synonym.Key})

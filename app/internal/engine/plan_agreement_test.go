@@ -14,10 +14,11 @@ import (
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // drawnPlan is a random plan, as fields of the form and as arguments of the CLI.
@@ -31,7 +32,7 @@ func drawPlan(r *rand.Rand) (d drawnPlan) {
 	pick := func(values ...string) string { return values[r.IntN(len(values))] }
 	number := func(from, to int) string { return strconv.Itoa(from + r.IntN(to-from+1)) }
 	enter := func(field, text, key, value string) {
-		d.fields, d.cli.Settings = d.fields.With(field, text), append(d.cli.Settings, calc.Pair{Key: key, Value: value})
+		d.fields, d.cli.Settings = d.fields.With(field, text), append(d.cli.Settings, core.Pair{Key: key, Value: value})
 	}
 	topics := 1 + r.IntN(3)
 	for row := range topics {
@@ -161,7 +162,7 @@ func tallest(t *testing.T, c view.Case) (most float64) {
 
 func bytesOf(t *testing.T, figure string) float64 {
 	text, negative := strings.CutPrefix(strings.NewReplacer(" ", "", "\u00a0", "", "+", "", ",", "").Replace(figure), "-")
-	b, err := calc.ParseBytes(text)
+	b, err := units.ParseBytes(text)
 	require.NoError(t, err)
 	if negative {
 		return -float64(b)

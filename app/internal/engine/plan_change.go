@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what the answer to a change adds to that of a plan.
@@ -65,31 +65,31 @@ func (j *job) rateUnits(p *planned) answer.Units {
 
 // matchRatesToToday states each simulated throughput in today's units, and per day if today's is, so that the two can be compared.
 func (j *job) matchRatesToToday(v *view.Plan, p *planned) {
-	change, rows, units := view.ChangeOf(j.Plan), rowsByName(j.Plan), j.rateUnits(p)
+	change, rows, sizeUnits := view.ChangeOf(j.Plan), rowsByName(j.Plan), j.rateUnits(p)
 	for _, t := range p.plan.Topics {
 		row, hasRow := rows[t.Name]
 		if !hasRow || t.Rate == 0 {
 			continue
 		}
 		result := v.Topics[t.Name]
-		result.Rate = typedRate(units, t.Rate)
+		result.Rate = typedRate(sizeUnits, t.Rate)
 		if today := change.Today(row).Get("topic.produce"); strings.HasSuffix(today, "d") || strings.HasSuffix(today, "day") {
-			result.Rate = strings.TrimSuffix(typedRate(units, t.Rate*calc.ByteRate(calc.Day/calc.Second)), "/s") + "/d"
+			result.Rate = strings.TrimSuffix(typedRate(sizeUnits, t.Rate*units.ByteRate(units.Day/units.Second)), "/s") + "/d"
 		}
 		v.Topics[t.Name] = result
 	}
 }
 
-func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]calc.ByteRate) {
-	var total calc.ByteRate
-	units := j.rateUnits(p)
+func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]units.ByteRate) {
+	var total units.ByteRate
+	sizeUnits := j.rateUnits(p)
 	for name, rate := range rates {
 		result := v.Topics[name]
-		result.RateToday = typedRate(units, rate)
+		result.RateToday = typedRate(sizeUnits, rate)
 		v.Topics[name], total = result, total+rate
 	}
 	if !j.hasUsage() && total > 0 { // the throughput of the remainder is only inferred
-		v.RateToday = units.Size(calc.Bytes(total)) + "/s"
+		v.RateToday = sizeUnits.Size(units.Bytes(total)) + "/s"
 	}
 }
 
@@ -99,7 +99,7 @@ func (j *job) addMeasured(v *view.Plan, p *planned) {
 		return
 	}
 	if v.Course == nil && p.target != "throughput" { // nothing is changed, so nothing was compared
-		rates := map[string]calc.ByteRate{}
+		rates := map[string]units.ByteRate{}
 		for _, t := range p.plan.Topics {
 			rates[t.Name] = t.Rate
 		}
@@ -204,7 +204,7 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	} else if topic == "" || j.isRemainder(topic) {
 		name = "all topics"
 	}
-	switch time, err := calc.ParseMillis(value); {
+	switch time, err := units.ParseMillis(value); {
 	case value == "":
 	case key == "storage" || key == "disk" && view.InstanceOf(j.Plan.Cluster).Limits().Scope == view.InstanceStorage:
 		figure = withSpacedUnit(value)

@@ -7,13 +7,13 @@ import (
 
 	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() { handle(view.PlanDetailPanel, (*job).planDetail) }
@@ -80,7 +80,7 @@ func diskTable(p *planned, c answer.PlanCase, hasSizes bool) view.Table {
 	const mostRows = 200
 	plan := p.plan
 	t := view.Table{ID: "peaks", Caption: fmt.Sprintf("Each disk: %s", caseLabels[c.Kind]), Columns: view.Columns(2, 6, "Disk", "Largest topic", "Replicas", "Size", "Peak", "Usage")}
-	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != calc.Never })
+	isTimed := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.LimitAt != units.Never })
 	// The disks of a change that does not fill them may be those of its settled state, whose times count from empty disks.
 	if isTimed = isTimed && c.Outrun == nil && (!p.isChange() || c.Change != nil && levels[c.Status] == view.Error); isTimed {
 		t.Columns = append(t.Columns, view.Columns(0, 2, "At the limit in", "Full in")...)
@@ -118,7 +118,7 @@ const noValue = "–"
 // contentsOf returns the topic that uses most of a disk, and the number of all replicas on it.
 func contentsOf(plan *answer.Plan, d answer.PlanDisk) (largest, replicas string) {
 	count := 0
-	sizes, most := map[int]calc.Bytes{}, calc.Bytes(0)
+	sizes, most := map[int]units.Bytes{}, units.Bytes(0)
 	for _, part := range d.Parts {
 		count += part.Replicas
 		if part.Replicas == 0 { // only the usage of the disks is known
@@ -132,16 +132,16 @@ func contentsOf(plan *answer.Plan, d answer.PlanDisk) (largest, replicas string)
 }
 
 // timeUntil rounds a time down, so that it promises no more than there is.
-func timeUntil(at calc.Millis) string {
+func timeUntil(at units.Millis) string {
 	switch {
-	case at == calc.Never:
+	case at == units.Never:
 		return noValue
 	case at == 0:
 		return "At once"
-	case at >= 3*calc.Day:
-		at -= at % calc.Day
-	case at >= calc.Hour:
-		at -= at % calc.Hour
+	case at >= 3*units.Day:
+		at -= at % units.Day
+	case at >= units.Hour:
+		at -= at % units.Hour
 	}
 	return view.Span(at)
 }

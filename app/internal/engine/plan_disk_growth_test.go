@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestAPlanOfFilesKeepsTheObservedGrowth(t *testing.T) {
@@ -22,7 +22,7 @@ func TestAPlanOfFilesKeepsTheObservedGrowth(t *testing.T) {
 		assert.NotNil(t, p.plan().Course)
 		assert.Contains(t, plain(p.plan().Cases[0].Sentence), "This includes 1 year of the observed growth.")
 		p.SolveFor("disk")
-		size, err := calc.ParseBytes(p.plan().Solved.Get("disk"))
+		size, err := units.ParseBytes(p.plan().Solved.Get("disk"))
 		require.NoError(t, err)
 		assert.InEpsilon(t, (200e9+365*10e9)/0.8, float64(size), 0.02)
 	}

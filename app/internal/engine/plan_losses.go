@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // addLosses takes the ticks from the cases of an answer that deletes records of running topics, and offers to keep them. today has their
@@ -26,7 +27,7 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 	change := view.ChangeOf(j.Plan)
 	for _, field := range j.fieldsOf(today) {
 		row, key := view.ParseField(field.Key)
-		setting, _, _ := calc.SettingOf(key[strings.LastIndexByte(key, ':')+1:])
+		setting, _, _ := core.SettingOf(key[strings.LastIndexByte(key, ':')+1:])
 		for _, inherited := range setting.Inherits { // an empty field would still inherit the brokers' new value
 			if j.Plan.Cluster.Get(inherited.Key) != "" {
 				restored = append(restored.Without(inherited.Key), view.Pair{Key: inherited.Key})
@@ -35,7 +36,7 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 		if row == view.ClusterRow && !j.hasUsage() || v.Solved.Get(field.Key) != "" {
 			continue
 		}
-		if time, err := calc.ParseMillis(field.Value); err == nil && time > 0 && strings.HasSuffix(key, ".ms") {
+		if time, err := units.ParseMillis(field.Value); err == nil && time > 0 && strings.HasSuffix(key, ".ms") {
 			field.Value = time.Text()
 			if len(today) == 1 {
 				keep.Label = fmt.Sprintf("Keep %s", spelledOut(time))
@@ -52,9 +53,9 @@ func (j *job) addLosses(v *view.Plan, today view.Pairs) {
 	}
 }
 
-func spelledOut(time calc.Millis) string {
-	if time%calc.Day == 0 {
-		return view.Count(time/calc.Day, "%s day", "%s days")
+func spelledOut(time units.Millis) string {
+	if time%units.Day == 0 {
+		return view.Count(time/units.Day, "%s day", "%s days")
 	}
 	return view.Span(time)
 }

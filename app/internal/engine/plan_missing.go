@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file asks for a value of the cluster that a question lacks.
@@ -79,12 +79,12 @@ func addTopicSum(v *view.Plan, lines []answer.PlanLine) {
 	if end < 1 {
 		return
 	}
-	var sum calc.Bytes
+	var sum units.Bytes
 	for _, l := range lines[:end] {
 		sum += l.Bytes
 	}
 	name := lines[0].Value[strings.LastIndexByte(lines[0].Value, ' ')+1:]
-	unit, _ := calc.ParseBytes("1" + name) // all lines have this unit
+	unit, _ := units.ParseBytes("1" + name) // all lines have this unit
 	total := fmt.Sprintf("%.2f %s", float64(sum)/float64(unit), name)
 	v.Breakdown = append(sumLines(lines[:end]), view.SumLine{Class: "subtotal", Label: "All topics", Figure: total})
 	v.Question = append(v.Question, view.Sprintf(" The topics keep %s with all replicas.", view.Strong(total))...)

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
@@ -28,7 +28,7 @@ func (j *job) balancing() (v view.Balancing) {
 	ctx, scenario := j.loadPlan(*j.Plan)
 	v, err := answer.ExportPlacement(ctx, scenario, p.Answer, added...)
 	if j.check(); err != nil {
-		reason := view.Sentence(calc.Printable(err.Error()))
+		reason := view.Sentence(core.Printable(err.Error()))
 		if len(added) > 0 {
 			reason = "The plan cannot be calculated with these files. Check that they show the right cluster." + " " + reason
 		}

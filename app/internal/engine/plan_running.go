@@ -11,9 +11,10 @@ import (
 
 	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file starts a plan from the files of a running cluster.
@@ -25,7 +26,7 @@ func (j *job) scanPlan() (v view.ScanPlan) {
 	d, err := scenario.NewDocument()
 	if err != nil {
 		for line := range strings.SplitSeq(err.Error(), "\n") {
-			v.Errors = append(v.Errors, view.Sentence(calc.Printable(line)))
+			v.Errors = append(v.Errors, view.Sentence(core.Printable(line)))
 		}
 		return v
 	}
@@ -71,11 +72,11 @@ func (j *job) plannedDisk(d view.Document) string {
 	}
 	scan := a.Detail.(*answer.ScanResult)
 	dirs := slices.DeleteFunc(slices.Clone(scan.LogDirs), func(d answer.ScanLogDir) bool { return d.Used == nil })
-	sharing := map[int]calc.Bytes{} // the number of log directories, by volume
+	sharing := map[int]units.Bytes{} // the number of log directories, by volume
 	for _, dir := range dirs {
 		sharing[dir.Volume]++
 	}
-	ofBroker := map[int32]calc.Bytes{}
+	ofBroker := map[int32]units.Bytes{}
 	for _, dir := range dirs {
 		if dir.Capacity == nil {
 			return ""

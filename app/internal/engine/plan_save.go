@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -17,7 +17,7 @@ func (j *job) savePlan() view.SavedPlan {
 	_, scenario := j.loadPlan(*j.Plan)
 	files, err := scenario.Extracts()
 	if err != nil {
-		return view.SavedPlan{Error: calc.Printable(err.Error())}
+		return view.SavedPlan{Error: core.Printable(err.Error())}
 	}
 	if j.Options.Get(view.RequestedOutput) != "" { // otherwise nothing proves which output is the newer one
 		files = withoutReplaced(files)

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // keepScanForecast leaves a cluster that fills up with the headline and the chart of its scan, until something is tried. They have
@@ -49,7 +49,7 @@ func (s *scanned) raiseDiskFix(fixes []view.Action) {
 	for i := range fixes {
 		fix := &fixes[i]
 		fields := link.Decode(fix.Value)
-		if planned, err := calc.ParseBytes(fields.Get("disk")); err != nil || len(fields) > 1 || planned >= size {
+		if planned, err := units.ParseBytes(fields.Get("disk")); err != nil || len(fields) > 1 || planned >= size {
 			continue
 		}
 		fix.Figure = s.size(size)

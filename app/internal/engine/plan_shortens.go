@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // warnOfShortened names the topics whose entered retention the solution for all topics would lower, before the user enters it.
@@ -45,7 +45,7 @@ func lowersRetention(key, from, to string) bool {
 	}
 	before, known := retentionValue(key, from)
 	after, _ := retentionValue(key, to)
-	return known && after >= 0 && (before == int64(calc.Unlimited) || after < before)
+	return known && after >= 0 && (before == int64(units.Unlimited) || after < before)
 }
 
 // retentionValue returns the text of a field in Kafka's unit, or false if it has no valid value.

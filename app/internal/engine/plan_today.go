@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -141,7 +141,7 @@ func (j *job) unshownRetentions(problems []view.Problem) (fields []string) {
 // fieldOfToday returns the field for a value of today that a gap names. A default of the brokers is entered for all topics.
 func (j *job) fieldOfToday(g answer.Gap) string {
 	topic, key := splitKey(g.Setting)
-	if setting, _, isKnown := calc.SettingOf(key); isKnown {
+	if setting, _, isKnown := core.SettingOf(key); isKnown {
 		key = setting.Key
 	}
 	if row, hasRow := rowsByName(j.Plan)[topic]; hasRow && !j.isRemainder(topic) {

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
-const mib, gib = float64(calc.MiB), float64(calc.GiB)
+const mib, gib = float64(units.MiB), float64(units.GiB)
 
 // TestQuestions checks the page's answers to questions that Kafka users have asked. The expected
 // numbers come from their reports or from the arithmetic in the comments, never from Partsize.
@@ -41,7 +41,7 @@ func TestQuestions(t *testing.T) {
 			p.press(p.finding("retention-time-exceeded").Actions[0])
 			assert.Less(t, p.bytes(report.OfPeak), 10e6)
 			p.Open("produce=1000B/s&retention.ms=1h&produce.stop=1d") // an idle topic loses its active segment too
-			assert.Zero(t, p.tool("kafka-log-dirs", 2*calc.Day))
+			assert.Zero(t, p.tool("kafka-log-dirs", 2*units.Day))
 		}},
 		{"retention.bytes applies to each partition", "retention.bytes=25GiB&horizon=2d&partitions=10&replication.factor=3", func(t *testing.T, p *page) {
 			assert.Equal(t, "25.000", p.breakdown(report.OfBound).Lines[0].Amount)
@@ -71,9 +71,9 @@ func TestQuestions(t *testing.T) {
 			assert.Contains(t, p.top(), "20.0 MiB per partition") // two preallocated indexes
 		}},
 		{"shorter retention does not free the disk at once", "steps=8d%20retention.ms=1h&horizon=9d", func(t *testing.T, p *page) {
-			before := p.tool("du", 8*calc.Day)
+			before := p.tool("du", 8*units.Day)
 			assert.Greater(t, before, 7*86400*mib)
-			assert.Less(t, p.tool("du", 8*calc.Day+7*calc.Minute), before/100) // 5 min until the check, and 1 min for the files
+			assert.Less(t, p.tool("du", 8*units.Day+7*units.Minute), before/100) // 5 min until the check, and 1 min for the files
 		}},
 		{"which of hours, minutes and ms applies", "", func(t *testing.T, p *page) {
 			p.paste("log.retention.hours=168\nlog.retention.minutes=60\n")
@@ -92,7 +92,7 @@ func TestQuestions(t *testing.T) {
 		}},
 		{"the fix for a full disk leaves a reserve", "produce=1MiB/s&disk=10GiB&retention.bytes=20GiB&horizon=2d", func(t *testing.T, p *page) {
 			p.press(p.finding("disk-full").Actions[0])
-			disk, err := calc.ParseBytes(p.Text("disk"))
+			disk, err := units.ParseBytes(p.Text("disk"))
 			require.NoError(t, err)
 			assert.LessOrEqual(t, p.bytes(report.OfPeak), 0.9*float64(disk))
 		}},
@@ -108,7 +108,7 @@ func TestQuestions(t *testing.T) {
 		}},
 		{"a compacted topic ignores retention", "cleanup.policy=compact&retention.bytes=1536MiB&segment.bytes=256MiB&horizon=2d", func(t *testing.T, p *page) {
 			assert.True(t, p.Field("retention.bytes").Ignored)
-			assert.Greater(t, p.tool("kafka-log-dirs", 2*calc.Day), 2*86400*mib*0.99)
+			assert.Greater(t, p.tool("kafka-log-dirs", 2*units.Day), 2*86400*mib*0.99)
 		}},
 		{"future timestamps keep segments", "retention.ms=1d&timestamp.shift=30min&horizon=4d", func(t *testing.T, p *page) {
 			assert.GreaterOrEqual(t, seconds(t, p.breakdown(report.OfOldest).Total.Amount), 86400+1800.0)

@@ -9,8 +9,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() {
@@ -53,7 +54,7 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 // scan answers a question about the request's running cluster.
 func (j *job) scan(settings view.Pairs, q answer.Scan) (*answer.Answer, *answer.Invalid) {
 	ctx, scenario := j.observed(settings)
-	q.SkipUnreadable, q.Now = true, calc.Millis(j.number(view.RunningNow))
+	q.SkipUnreadable, q.Now = true, units.Millis(j.number(view.RunningNow))
 	key, answers := scanKey{fmt.Sprint(settings), q}, j.scans.answers
 	if a := answers[key]; a != nil {
 		return a, nil
@@ -79,9 +80,9 @@ type scanned struct {
 	*answer.ScanResult
 	answer   *answer.Answer
 	settings view.Pairs
-	measured *scanned    // without the what-ifs; itself if there are none
-	now      calc.Millis // 0 for the example, which is never old
-	order    []int       // of the shares of a log directory, from the bottom
+	measured *scanned     // without the what-ifs; itself if there are none
+	now      units.Millis // 0 for the example, which is never old
+	order    []int        // of the shares of a log directory, from the bottom
 }
 
 // scanned returns the request's running cluster with its what-ifs.
@@ -91,7 +92,7 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 		if invalid != nil {
 			return nil, invalid
 		}
-		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: calc.Millis(j.number(view.RunningNow))}
+		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: units.Millis(j.number(view.RunningNow))}
 		s.measured, s.order = s, s.stackingOrder()
 		return s, nil
 	}
@@ -104,7 +105,7 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 		key, _, _ := strings.Cut(whatIf, "=")
 		asMeasured = asMeasured.Without(key)
 	}
-	if s.Horizon > 30*calc.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
+	if s.Horizon > 30*units.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
 		s.measured, invalid = of(asMeasured.With("horizon", s.Horizon.Text()))
 	} else {
 		s.measured, invalid = of(asMeasured)
@@ -121,7 +122,7 @@ func (j *job) number(option string) int64 {
 	return n
 }
 
-func (s *scanned) size(b calc.Bytes) string { return s.Units.Text(b) }
+func (s *scanned) size(b units.Bytes) string { return s.Units.Text(b) }
 
 func (j *job) running(q answer.Scan) (v view.Running) {
 	s, invalid := j.scanned(q)
@@ -141,7 +142,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 			if p.Key == "" && slices.ContainsFunc(j.Files, func(f view.File) bool { return f.Name != "" }) { // it may start with that name
 				text = strings.TrimSuffix(p.Text, ".") + "."
 			}
-			v.Problems = append(v.Problems, view.Problem{Field: p.Key, Text: calc.Printable(text)})
+			v.Problems = append(v.Problems, view.Problem{Field: p.Key, Text: core.Printable(text)})
 		}
 		return v
 	}
@@ -199,7 +200,7 @@ func (s *scanned) warnings(gaps []view.Gap) (ofWhatIfs, ofFiles []view.Notice) {
 	var tried, measured []string
 	for _, warning := range s.Warnings {
 		switch {
-		case slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Advice == calc.Printable(warning) }):
+		case slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Advice == core.Printable(warning) }):
 		case slices.Contains(s.measured.Warnings, warning):
 			measured = append(measured, warning)
 		default:

@@ -9,8 +9,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // drawing collects SVG elements as package chart writes them: x in percent of the width, and y in pixels.
@@ -33,7 +34,7 @@ func (w *drawing) outline(width, height float64) {
 	fmt.Fprintf(w, "<rect class='axis' fill='none' stroke-dasharray='4 3' width='%.2f%%' y='0.5' height='%g'></rect>", width, height-1)
 }
 
-func widthOf(part, whole calc.Bytes) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
+func widthOf(part, whole units.Bytes) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
 
 // text writes a text that starts, ends or is centred dx pixels from x.
 //
@@ -57,7 +58,7 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	whole, frees := s.scale(), s.frees()
 	var shapes, labels drawing
 	x, end := 0.0, widthOf(*cmp.Or(d.Capacity, &whole), whole)
-	add := func(class, label string, bytes calc.Bytes, inset float64) {
+	add := func(class, label string, bytes units.Bytes, inset float64) {
 		// The width of a character in percent of a bar on a phone, and on a wider screen.
 		const narrow, wide = 2.1, 1.15
 		width := min(widthOf(bytes, whole), end-x)
@@ -73,7 +74,7 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	if d.Capacity != nil {
 		shapes.rect("room", 0, widthOf(*d.Capacity, whole), 0, height)
 	}
-	var used calc.Bytes
+	var used units.Bytes
 	var spoken []string
 	for _, p := range s.parts(afterDeletion(d)) {
 		if p.bytes > 0 {
@@ -107,8 +108,8 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 
 // shownSeries is the part of a log directory's series that the chart shows.
 type shownSeries struct {
-	to        calc.Millis // it starts now, because the segments that would show the past are gone
-	times     []calc.Millis
+	to        units.Millis // it starts now, because the segments that would show the past are gone
+	times     []units.Millis
 	low, high []float64
 	lasting   []float64   // if a rise lasts; nil unless that fills the volume
 	layers    [][]float64 // in the order of the parts
@@ -126,17 +127,17 @@ func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 		latest = new(2 * d.EarlyNotice.FullIn)
 	}
 	if d.Verdict == "full" {
-		c.to = min(c.to, 3*calc.Day)
+		c.to = min(c.to, 3*units.Day)
 	} else if latest != nil {
-		for _, round := range []calc.Millis{calc.Hour, 6 * calc.Hour, calc.Day, 3 * calc.Day, 7 * calc.Day, 14 * calc.Day, 30 * calc.Day, 90 * calc.Day} {
+		for _, round := range []units.Millis{units.Hour, 6 * units.Hour, units.Day, 3 * units.Day, 7 * units.Day, 14 * units.Day, 30 * units.Day, 90 * units.Day} {
 			if *latest < round {
 				c.to = min(c.to, round)
 			}
 		}
 	}
-	c.times = slices.DeleteFunc(slices.Clone(series.Times), func(t calc.Millis) bool { return t <= 0 || t >= c.to })
-	c.times = slices.Concat([]calc.Millis{0}, c.times, []calc.Millis{c.to})
-	sample := func(values []calc.Bytes) (sampled []float64) {
+	c.times = slices.DeleteFunc(slices.Clone(series.Times), func(t units.Millis) bool { return t <= 0 || t >= c.to })
+	c.times = slices.Concat([]units.Millis{0}, c.times, []units.Millis{c.to})
+	sample := func(values []units.Bytes) (sampled []float64) {
 		for _, t := range c.times {
 			sampled = append(sampled, valueAt(series.Times, values, t))
 		}
@@ -162,7 +163,7 @@ func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 }
 
 // valueAt interpolates a series at a time within it.
-func valueAt(times []calc.Millis, values []calc.Bytes, t calc.Millis) float64 {
+func valueAt(times []units.Millis, values []units.Bytes, t units.Millis) float64 {
 	i, exact := slices.BinarySearch(times, t)
 	if exact || i == 0 || i == len(times) {
 		return float64(values[min(i, len(times)-1)])
@@ -180,7 +181,7 @@ type forecastPlot struct {
 	top float64 // the bytes at plotTop, where all lines end
 }
 
-func (p *forecastPlot) x(t calc.Millis) float64 {
+func (p *forecastPlot) x(t units.Millis) float64 {
 	return 100 * float64(t) / float64(max(p.to, 1))
 }
 
@@ -234,9 +235,9 @@ type usageTick struct {
 
 // usageTicks returns the quarters of a log directory's capacity. Without one, the ticks reach the highest usage in at most
 // four steps of 1, 2 or 5 times a power of ten.
-func (s *scanned) usageTicks(d *answer.ScanLogDir, highest calc.Bytes) (ticks []usageTick) {
+func (s *scanned) usageTicks(d *answer.ScanLogDir, highest units.Bytes) (ticks []usageTick) {
 	if d.Capacity != nil {
-		for quarter := range calc.Bytes(5) {
+		for quarter := range units.Bytes(5) {
 			ticks = append(ticks, usageTick{float64(*d.Capacity) * float64(quarter) / 4, answer.Percent(quarter, 4)})
 		}
 		return ticks
@@ -263,7 +264,7 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 			before = append(before, valueAt(m.Times, m.High, t))
 		}
 	}
-	ticks := s.usageTicks(d, calc.Bytes(slices.Max(slices.Concat(p.high, before))))
+	ticks := s.usageTicks(d, units.Bytes(slices.Max(slices.Concat(p.high, before))))
 	p.top = ticks[len(ticks)-1].bytes
 	var axis drawing
 	for _, tick := range ticks {
@@ -281,12 +282,12 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	p.line("axis", 0, plotBottom, 100, plotBottom)
 
 	half := p.to / 2
-	if half > calc.Day {
-		half -= half % calc.Day
+	if half > units.Day {
+		half -= half % units.Day
 	}
 	table := view.Table{Caption: "Usage over time", Columns: view.Columns(1, 2, "Time", "Usage")}
 	for _, tick := range []struct {
-		at     calc.Millis
+		at     units.Millis
 		anchor string
 	}{{0, "start"}, {half, "middle"}, {p.to, "end"}} { //text:no
 		x, label := p.x(tick.at), s.timeLabel(tick.at)
@@ -301,7 +302,7 @@ func (s *scanned) overTime(d, measured *answer.ScanLogDir) (view.Chart, view.Tab
 	if n := d.EarlyNotice; n != nil {
 		table.Rows = append(table.Rows, view.Cells(lastingLabel(d), s.noticeTime(d)))
 	}
-	summary := fmt.Sprintf("Usage of %s.", calc.Printable(d.Name))
+	summary := fmt.Sprintf("Usage of %s.", core.Printable(d.Name))
 	for _, row := range table.Rows {
 		summary += " " + row[0].Text + ": " + row[1].Text + "."
 	}
@@ -335,9 +336,9 @@ func lastingLabel(d *answer.ScanLogDir) string {
 	case n == nil:
 		return "At the highest traffic"
 	case n.Change == "growth":
-		return fmt.Sprintf("If the growth of %s lasts", calc.Printable(n.Topic))
+		return fmt.Sprintf("If the growth of %s lasts", core.Printable(n.Topic))
 	default:
-		return fmt.Sprintf("If the rise of %s lasts", calc.Printable(n.Topic))
+		return fmt.Sprintf("If the rise of %s lasts", core.Printable(n.Topic))
 	}
 }
 
@@ -364,22 +365,22 @@ func (s *scanned) drawCapacity(p *forecastPlot, d *answer.ScanLogDir) {
 	}
 }
 
-func (s *scanned) timeLabel(at calc.Millis) string {
+func (s *scanned) timeLabel(at units.Millis) string {
 	switch old := s.IsOld(s.now); {
 	case at == 0 && old:
 		return "Snapshot"
 	case at == 0:
 		return "Now"
-	case old && at >= calc.Day:
+	case old && at >= units.Day:
 		return s.date(at)
 	}
 	return "+" + view.Span(at)
 }
 
 // usageAt returns the usage of a log directory's volume at a time, as a range if it is one.
-func (s *scanned) usageAt(d *answer.ScanLogDir, at calc.Millis) string {
-	text := func(values []calc.Bytes) string {
-		bytes := calc.Bytes(valueAt(d.Series.Times, values, at))
+func (s *scanned) usageAt(d *answer.ScanLogDir, at units.Millis) string {
+	text := func(values []units.Bytes) string {
+		bytes := units.Bytes(valueAt(d.Series.Times, values, at))
 		if d.Capacity != nil && bytes >= *d.Capacity {
 			return "full" //text:yes
 		}

@@ -9,9 +9,10 @@ import (
 
 	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // lacksCapacity reports whether a log directory is online, and nothing shows how full it is.
@@ -114,7 +115,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 
 const dash = view.NoFigure
 
-func (s *scanned) sizeOrDash(b *calc.Bytes) string {
+func (s *scanned) sizeOrDash(b *units.Bytes) string {
 	if b == nil {
 		return dash
 	}
@@ -123,10 +124,10 @@ func (s *scanned) sizeOrDash(b *calc.Bytes) string {
 
 // diskSize keeps 1000 GiB from becoming 0.977 TiB, which is hard to compare with the GiB that are used of it. A disk that was ordered as
 // 1,200 GiB keeps that unit too, as in a plan.
-func (s *scanned) diskSize(b calc.Bytes) string {
+func (s *scanned) diskSize(b units.Bytes) string {
 	unit := s.Units.UnitFor(b)
-	if unit.Size == calc.TiB && b%calc.GiB == 0 && b%(calc.TiB/4) != 0 {
-		unit = s.Units.UnitFor(calc.GiB)
+	if unit.Size == units.TiB && b%units.GiB == 0 && b%(units.TiB/4) != 0 {
+		unit = s.Units.UnitFor(units.GiB)
 	}
 	if b/unit.Size >= 1000 {
 		return unit.Number(b, 0) + "\u00a0" + unit.Name
@@ -135,10 +136,12 @@ func (s *scanned) diskSize(b calc.Bytes) string {
 }
 
 // diskSetting is [scanned.diskSize] for a field, in which a comma would be ambiguous.
-func (s *scanned) diskSetting(b calc.Bytes) string { return strings.ReplaceAll(s.diskSize(b), ",", "") }
+func (s *scanned) diskSetting(b units.Bytes) string {
+	return strings.ReplaceAll(s.diskSize(b), ",", "")
+}
 
 // percentOrDash returns the share of a capacity, which is at most 100 %.
-func percentOrDash(part, capacity *calc.Bytes) string {
+func percentOrDash(part, capacity *units.Bytes) string {
 	if part == nil || capacity == nil {
 		return dash
 	}
@@ -147,14 +150,14 @@ func percentOrDash(part, capacity *calc.Bytes) string {
 
 func labelOf(d *answer.ScanLogDir) string {
 	if d.Broker == nil {
-		return calc.Printable(d.Name)
+		return core.Printable(d.Name)
 	}
-	return fmt.Sprintf("Broker %d %s", *d.Broker, calc.Printable(d.Path))
+	return fmt.Sprintf("Broker %d %s", *d.Broker, core.Printable(d.Path))
 }
 
 // peakOf returns the highest forecast peak of a log directory's volume, or of its replicas if the capacity is unknown.
 // It is nil if the forecast is unknown.
-func peakOf(d *answer.ScanLogDir) *calc.Bytes {
+func peakOf(d *answer.ScanLogDir) *units.Bytes {
 	switch {
 	case d.Capacity == nil:
 		return d.PeakHigh
@@ -196,7 +199,7 @@ func editable(key, text, measured string) view.Editable {
 func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	v := view.RunningLogDir{Name: measured.Name, Label: labelOf(measured), Level: view.Error, Offline: measured.Used == nil}
 	if len(s.LogDirs) == 1 && measured.Broker == nil {
-		v.Label = cmp.Or(calc.Printable(measured.Path), v.Label)
+		v.Label = cmp.Or(core.Printable(measured.Path), v.Label)
 	} else if measured.Broker != nil && !slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return sameBroker(d, *measured) && d.Name != measured.Name }) {
 		v.Label = fmt.Sprintf("Broker %d", *measured.Broker)
 	}
@@ -204,7 +207,7 @@ func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 		v.Label = fmt.Sprintf("%s (cordoned)", v.Label)
 	}
 	if v.Offline {
-		v.Used, v.When.Text = view.Plain(calc.Printable(measured.Error)), s.when(measured)
+		v.Used, v.When.Text = view.Plain(core.Printable(measured.Error)), s.when(measured)
 		return v
 	}
 	d := s.selected(measured.Name)
@@ -257,7 +260,7 @@ func afterDeletion(d *answer.ScanLogDir) *answer.ScanLogDir {
 }
 
 // date returns the day, in UTC, that is some time after the snapshot.
-func (s *scanned) date(after calc.Millis) string {
+func (s *scanned) date(after units.Millis) string {
 	return time.UnixMilli(int64(*s.TakenAt + after)).UTC().Format("2\u00a0Jan") //text:no
 }
 
@@ -296,7 +299,7 @@ func (s *scanned) when(d *answer.ScanLogDir) string {
 // part is a piece of a volume's used space.
 type part struct {
 	label, class string
-	bytes        calc.Bytes
+	bytes        units.Bytes
 }
 
 // stackingOrder orders the shares so that the one that grows most in the worst log directory adjoins the forecast.
@@ -309,7 +312,7 @@ func (s *scanned) stackingOrder() (order []int) {
 		order = append(order, k)
 	}
 	if d.Series != nil {
-		growth := func(k int) calc.Bytes { return d.Series.Layers[k][len(d.Series.Times)-1] - d.Shares[k].Bytes }
+		growth := func(k int) units.Bytes { return d.Series.Layers[k][len(d.Series.Times)-1] - d.Shares[k].Bytes }
 		top := slices.MaxFunc(order, func(a, b int) int { return cmp.Compare(growth(a), growth(b)) })
 		order = append(slices.Delete(order, top, top+1), top)
 	}

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() { handle(view.FreeSpacePanel, (*job).freeSpace) }
@@ -21,10 +21,10 @@ func (j *job) freeQuestion(s *scanned) (q answer.Scan, problem string) {
 	if d == nil || text == "" {
 		return q, ""
 	}
-	amount, err := calc.ParseBytes(text)
+	amount, err := units.ParseBytes(text)
 	if err != nil || amount <= 0 {
 		return q, fmt.Sprintf("“%s” is not a size. Enter one such as 200GiB.", view.Clip(text))
-	} else if _, err := strconv.Atoi(text); err == nil && amount < calc.MiB {
+	} else if _, err := strconv.Atoi(text); err == nil && amount < units.MiB {
 		return q, fmt.Sprintf("Add a unit, such as %sGiB.", text)
 	}
 	return answer.Scan{Free: amount, On: d.Name}, ""

@@ -8,11 +8,12 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file opens a topic of a running cluster in the Partition tab.
@@ -54,16 +55,16 @@ func (j *job) scannedTopic() (v view.ScannedTopic) {
 	if t.Bytes != nil && *t.Bytes == 0 && !view.HasVolume(v.Settings) {
 		v.Settings = v.Settings.With("topic.produce", "0")
 	} else if t.Bytes != nil && !view.HasVolume(v.Settings) {
-		v.Settings = v.Settings.With("partition.size", max(*t.Bytes/calc.Bytes(t.Replicas), 1).ShortText())
-		age := j.ageOf(scanned, t.Name) / calc.Minute * calc.Minute
-		if age > calc.Day {
-			age = age / calc.Hour * calc.Hour
+		v.Settings = v.Settings.With("partition.size", max(*t.Bytes/units.Bytes(t.Replicas), 1).ShortText())
+		age := j.ageOf(scanned, t.Name) / units.Minute * units.Minute
+		if age > units.Day {
+			age = age / units.Hour * units.Hour
 		}
 		if age > 0 {
 			v.Settings = v.Settings.With("oldest.record", age.Text())
 		}
 	}
-	if size, err := calc.ParseBytes(v.Settings.Get("partition.size")); err == nil { // as the table shows it
+	if size, err := units.ParseBytes(v.Settings.Get("partition.size")); err == nil { // as the table shows it
 		v.Settings = v.Settings.With("partition.size", strings.Join(strings.Fields(scanned.Units.Text(size)), ""))
 	}
 	if t.RetentionMs == nil { // no command may assume Kafka's defaults for it
@@ -90,7 +91,7 @@ func (j *job) topicAlone(name string) *answer.Scenario {
 }
 
 // ageOf returns the age of the log that is drawn for a topic, or 0 if the files do not show it.
-func (j *job) ageOf(scanned *answer.ScanResult, topic string) calc.Millis {
+func (j *job) ageOf(scanned *answer.ScanResult, topic string) units.Millis {
 	idle, _ := j.runOf(link.Input(view.Pairs{{Key: "produce", Value: "0"}})) // valid settings
 	player := card.NewPlayer(context.Background(), nil, &idle.Answer, "")
 	player.Observe(scanned, topic)
@@ -102,9 +103,9 @@ func readable(config view.Pair) string {
 	switch n, err := strconv.ParseInt(config.Value, 10, 64); {
 	case err != nil || n <= 0:
 	case strings.HasSuffix(config.Key, ".ms"):
-		return calc.Millis(n).Text()
+		return units.Millis(n).Text()
 	case strings.HasSuffix(config.Key, ".bytes"):
-		return calc.Bytes(n).ShortText()
+		return units.Bytes(n).ShortText()
 	}
 	return config.Value
 }
@@ -125,7 +126,7 @@ func (j *job) scanFinding(unexplained bool) *view.Brief {
 		// The answer for the settings says why a segment rolls late too, and it has fixes to try. It lacks a disk that is too full.
 		followsFromSettings := f.ID == "segment-not-rolled" && !unexplained && s.Cause == nil
 		if f.Topic != nil && *f.Topic == topic && !f.Minor && !followsFromSettings {
-			return &view.Brief{Status: "tight", Level: view.Warning, Headline: withStrongFigures(calc.Printable(f.Title)),
+			return &view.Brief{Status: "tight", Level: view.Warning, Headline: withStrongFigures(core.Printable(f.Title)),
 				Causes: []view.Words{markKeys(forPage(f.Evidence)), markKeys(forPage(f.Cause + " " + f.Next))}}
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -69,9 +69,9 @@ func outputs(all []inventory.Output) (rows []view.Output) {
 			facts[1] = states[o.State]
 		}
 		if o.Remove || row.Incomplete || o.State == inventory.OutputSkipped {
-			row.Why = view.Sentence(calc.Printable(o.Detail))
+			row.Why = view.Sentence(core.Printable(o.Detail))
 		}
-		if row.Detail = calc.Printable(strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), " · ")); row.Kind == "" {
+		if row.Detail = core.Printable(strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), " · ")); row.Kind == "" {
 			row.Detail = view.Capitalize(row.Detail)
 		}
 		rows = append(rows, row)

@@ -8,8 +8,8 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestRemedyIsThatOfTheCLI(t *testing.T) {
@@ -23,7 +23,7 @@ func TestRemedyIsThatOfTheCLI(t *testing.T) {
 
 	p.Running.Dir = remedy.FreeIn
 	free := scanned(p, view.FreeSpacePanel)
-	amount, err := calc.ParseBytes(free.Amount)
+	amount, err := units.ParseBytes(free.Amount)
 	require.NoError(t, err)
 	assert.Equal(t, cli.Brief().Remedy.Free, amount)
 	assert.Contains(t, free.Options[0].Title, "orders-3")

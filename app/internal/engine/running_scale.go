@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file puts the bars of a running cluster on one scale, also where the files show only some of the disks.
 
 // scale returns the size that the whole width of every bar stands for.
-func (s *scanned) scale() calc.Bytes {
-	var capacity, replicas, peak calc.Bytes
+func (s *scanned) scale() units.Bytes {
+	var capacity, replicas, peak units.Bytes
 	for _, d := range s.LogDirs {
 		if d.Capacity != nil {
 			capacity = max(capacity, *d.Capacity)
@@ -28,7 +28,7 @@ func (s *scanned) scale() calc.Bytes {
 }
 
 // assumedDisk returns the smallest known capacity. It is 0 if all are known, or none.
-func (s *scanned) assumedDisk() (smallest calc.Bytes) {
+func (s *scanned) assumedDisk() (smallest units.Bytes) {
 	lacksOne := false
 	for _, d := range s.LogDirs {
 		if d.Capacity != nil {
@@ -71,7 +71,7 @@ func (s *scanned) foldedVolumes() (folded []*answer.ScanLogDir) {
 }
 
 // perhapsOn returns what else is on the disk of a log directory, if a folded volume is that disk.
-func (s *scanned) perhapsOn(d *answer.ScanLogDir) calc.Bytes {
+func (s *scanned) perhapsOn(d *answer.ScanLogDir) units.Bytes {
 	for _, volume := range s.foldedVolumes() {
 		if mayBeOn(d, volume) {
 			rest := *volume.VolumeUsed

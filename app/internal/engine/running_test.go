@@ -16,8 +16,8 @@ import (
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -70,9 +70,9 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 	} {
 		p := openRunning(t, paths...)
 		v := scanned(p, view.RunningPanel)
-		amount, err := calc.ParseBytes(scanned(p, view.FreeSpacePanel).Amount)
+		amount, err := units.ParseBytes(scanned(p, view.FreeSpacePanel).Amount)
 		require.NoError(t, err, paths)
-		cli, _ := p.askCLI(answer.Scan{Now: calc.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))}, answer.JSON)
+		cli, _ := p.askCLI(answer.Scan{Now: units.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))}, answer.JSON)
 		assert.Equal(t, []string{cli.Brief().Status, cli.Brief().Headline}, []string{v.Status, plain(v.Headline)}, paths)
 
 		a, _ := p.askCLI(answer.Scan{Free: amount, On: v.Selected}, answer.JSON)

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file carries the output of df over to the column Today of a plan.
@@ -16,7 +16,7 @@ import (
 // disk is the one with the least free space, which has the date of the scan.
 func (s *scanned) typedToday() view.Pairs {
 	growth := s.settings.Get(view.DiskGrowth)
-	free := func(d *answer.ScanLogDir) calc.Bytes { return *d.Capacity - *d.VolumeUsed }
+	free := func(d *answer.ScanLogDir) units.Bytes { return *d.Capacity - *d.VolumeUsed }
 	room := func(d *answer.ScanLogDir) float64 {
 		if growth != "" {
 			return float64(free(d))
@@ -39,7 +39,7 @@ func (s *scanned) typedToday() view.Pairs {
 		}
 	}
 	const precision = 5000 // of the free space, so that the date of a year is off by a few hours at most
-	size := func(b calc.Bytes) string { return s.sizeWithin(b, free(fullest)/precision) }
+	size := func(b units.Bytes) string { return s.sizeWithin(b, free(fullest)/precision) }
 	today := view.Pairs{}.With("disk", size(*fullest.Capacity)).With(view.UsedKey, size(*fullest.VolumeUsed)).With(view.DiskGrowth, growth)
 	if disks, _ := dataVolumes(ofHost); len(disks) > 1 {
 		today = today.With(view.LogDirs, strconv.Itoa(len(disks)))
@@ -48,10 +48,10 @@ func (s *scanned) typedToday() view.Pairs {
 }
 
 // sizeWithin returns a size as input text, with the fewest decimals that keep it within a tolerance.
-func (s *scanned) sizeWithin(b, tolerance calc.Bytes) string {
+func (s *scanned) sizeWithin(b, tolerance units.Bytes) string {
 	const mostDecimals = 6
 	name := strings.TrimLeft(sizeSetting(s.size(b)), "0123456789.")
-	unit, _ := calc.ParseBytes("1" + name) // the scan has written it
+	unit, _ := units.ParseBytes("1" + name) // the scan has written it
 	exact := float64(b) / float64(unit)
 	for decimals, scale := 0, 1.0; ; decimals, scale = decimals+1, 10*scale {
 		rounded := math.Round(exact*scale) / scale

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // sourceLabels say where a throughput comes from. docs/json/scan.md explains the keys.
@@ -99,7 +99,7 @@ func (s *scanned) retention(t, measured *answer.ScanTopic) view.Editable {
 		return s.RetentionText(&answer.ScanTopic{RetentionMs: t.RetentionMs})
 	}
 	e, untimed := editable(key, timeOf(t), timeOf(measured)), *t
-	untimed.RetentionMs = new(calc.Millis(-1))
+	untimed.RetentionMs = new(units.Millis(-1))
 	if others := s.RetentionText(&untimed); others != timeOf(&untimed) {
 		e.Note = others
 	}
@@ -110,7 +110,7 @@ func (s *scanned) retention(t, measured *answer.ScanTopic) view.Editable {
 // throughput returns the field of a topic's throughput.
 func (s *scanned) throughput(t, measured *answer.ScanTopic) view.Editable {
 	e := editable(t.Name+":topic.produce", s.ThroughputText(t), s.ThroughputText(measured))
-	_, err := calc.ParseRate(e.Text)
+	_, err := units.ParseRate(e.Text)
 	e.IsValue = err == nil
 	return e
 }
@@ -138,8 +138,8 @@ func (s *scanned) hasFinding(topic string) bool {
 // topicSum adds up topics. sized and rated count those whose size and throughput are known.
 type topicSum struct {
 	topics, sized, rated int
-	bytes                calc.Bytes
-	rate                 calc.ByteRate
+	bytes                units.Bytes
+	rate                 units.ByteRate
 }
 
 func (sum *topicSum) add(t *answer.ScanTopic) {
@@ -147,7 +147,7 @@ func (sum *topicSum) add(t *answer.ScanTopic) {
 		sum.sized, sum.bytes = sum.sized+1, sum.bytes+*t.Bytes
 	}
 	if t.Produce != nil {
-		sum.rated, sum.rate = sum.rated+1, sum.rate+calc.ByteRate(*t.Produce)
+		sum.rated, sum.rate = sum.rated+1, sum.rate+units.ByteRate(*t.Produce)
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestWayOutIsThatOfTheCLI(t *testing.T) {
@@ -18,7 +18,7 @@ func TestWayOutIsThatOfTheCLI(t *testing.T) {
 	for _, name := range []string{"deletes-before-follower-a", "moved-replica-skips-recovery-a"} { // stopped, and offline
 		p := openRunning(t, cases+name+".json", cases+name+".broker-1.txt")
 		free := scanned(p, view.FreeSpacePanel)
-		amount, err := calc.ParseBytes(free.Amount)
+		amount, err := units.ParseBytes(free.Amount)
 		require.NoError(t, err, name)
 		for q, shown := range map[answer.Scan][]view.RunningStep{
 			{}:             scanned(p, view.RunningPanel).WayOut,

@@ -9,10 +9,10 @@ import (
 
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func (p *page) show(name string) { p.Open(view.Fragment(p.Scenario().WithView(name))) }
@@ -120,9 +120,9 @@ func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {
 		// Sizing leaves a fifth of the disk free, so a quarter less is too small, and a sixth less is not.
 		solved := open(t, scenario+"&view=sizing")
 		solved.askIfItFits()
-		disk, err := calc.ParseBytes(solved.Scenario().Settings.Get("disk"))
+		disk, err := units.ParseBytes(solved.Scenario().Settings.Get("disk"))
 		require.NoError(t, err)
-		for size, full := range map[calc.Bytes]bool{disk / 4 * 3: true, disk / 6 * 5: false} {
+		for size, full := range map[units.Bytes]bool{disk / 4 * 3: true, disk / 6 * 5: false} {
 			p := open(t, scenario+"&disk="+size.Text())
 			assert.Equal(t, full, strings.Contains(p.top(), "full after"), "Partition: %s", scenario)
 			assert.Equal(t, full, p.in(link.ServiceView).Level == view.Error, "Service: %s", scenario)

@@ -8,10 +8,11 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // addServiceAnswers answers the questions of a link about its service: whether it admits a change, and why it keeps a record.
@@ -67,7 +68,7 @@ func invalid(format string, args ...any) view.Notice {
 }
 
 func invalidBecause(err error) view.Notice {
-	if problems := calc.Problems(err); len(problems) > 0 {
+	if problems := core.Problems(err); len(problems) > 0 {
 		return invalid("%s", view.ProblemText(problems[0], problems[0].Key))
 	}
 	return invalid("%s", view.Sentence(err.Error()))
@@ -78,19 +79,19 @@ func invalidBecause(err error) view.Notice {
 func (j *job) whyExpired(i *answer.Instance) (_ view.Notice, defaultAt string) {
 	const notTime = "“%s” is not a time. Enter a value such as 3d 4h."
 	topic, text := cmp.Or(j.Plan.Cluster.Get(link.WhyTopic), i.Topics[0].Name), cmp.Or(j.Plan.Cluster.Get(link.WhyRecord), "0")
-	written, err := calc.ParseMillis(text)
+	written, err := units.ParseMillis(text)
 	if err != nil {
 		return invalid(notTime, view.Clip(text)), "?"
 	}
-	at := written + calc.Hour
+	at := written + units.Hour
 	if n := slices.IndexFunc(i.Topics, func(t provider.Topic) bool { return t.Name == topic }); n >= 0 {
-		if scenario, err := calc.NewScenario(i.Input(n)); err == nil {
+		if scenario, err := core.NewScenario(i.Input(n)); err == nil {
 			at += min(max(scenario.Log().RetentionMs, 0), scenario.Horizon())
 		}
 	}
 	defaultAt = at.Text()
 	if text := j.Plan.Cluster.Get(link.WhyAt); text != "" {
-		if at, err = calc.ParseMillis(text); err != nil {
+		if at, err = units.ParseMillis(text); err != nil {
 			return invalid(notTime, view.Clip(text)), defaultAt
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -33,7 +33,7 @@ func (j *job) askExample(fragment string, q answer.Question) *answer.Answer {
 }
 
 func (j *job) loop() view.Loop {
-	a := j.askExample(loopLink, answer.Partition{}).Detail.(*calc.Answer)
+	a := j.askExample(loopLink, answer.Partition{}).Detail.(*core.Answer)
 	log := a.Scenario.Log()
 	loop := view.Loop{Segment: answer.UnitsOf(a).Size(log.SegmentBytes), Retention: log.RetentionMs, Oldest: a.Timeline.Ages().AtDeletion.High}
 	for event := range a.Timeline.Events(0, loop.Oldest) {
@@ -45,7 +45,7 @@ func (j *job) loop() view.Loop {
 	return loop
 }
 
-func previewPart[N calc.Bytes | calc.Millis](class string, part, whole N) view.PreviewPart {
+func previewPart[N units.Bytes | units.Millis](class string, part, whole N) view.PreviewPart {
 	return view.PreviewPart{Class: class, Percent: 100 * float64(part) / float64(whole)}
 }
 
@@ -61,7 +61,7 @@ func (j *job) planPreview() (v view.Preview) {
 	}
 	settings := link.Decode(example)
 	retention, _ := units.ParseMillis(settings.Get("retention.ms"))
-	rate := a.Units().Size(calc.Bytes(plan.Topics[0].Rate)) + "/s"
+	rate := a.Units().Size(units.Bytes(plan.Topics[0].Rate)) + "/s"
 	v.Text = view.Sprintf("%s for %s on %s brokers: %s", rate, view.Span(retention), settings.Get("brokers"),
 		view.Strong(fmt.Sprintf("%s each", disks[0].SizeText)))
 	return v
@@ -93,8 +93,8 @@ func (j *job) growthPreview() view.Preview {
 	normal := a.Plan().Cases[0]
 	j.check()
 	disk := normal.Disks[normal.Fullest]
-	share := func(used calc.Bytes) float64 { return 100 * float64(used) / float64(disk.Size) }
-	full := view.Count(int(disk.FullAt/calc.Day), "%s day", "%s days")
+	share := func(used units.Bytes) float64 { return 100 * float64(used) / float64(disk.Size) }
+	full := view.Count(int(disk.FullAt/units.Day), "%s day", "%s days")
 	return view.Preview{
 		Text: view.Sprintf("At %s, plus %s: %s", normal.Change.Today, withSpacedUnit(example.Cluster.Get(view.DiskGrowth)),
 			view.Strong(fmt.Sprintf("full after %s", full))),
@@ -103,7 +103,7 @@ func (j *job) growthPreview() view.Preview {
 }
 
 func (j *job) partitionPreview() view.Preview {
-	a := j.askExample(j.Options.Get(view.StartPartition), answer.Partition{}).Detail.(*calc.Answer)
+	a := j.askExample(j.Options.Get(view.StartPartition), answer.Partition{}).Detail.(*core.Answer)
 	retention, oldest := a.Scenario.Log().RetentionMs, a.Timeline.Ages().AtDeletion.High
 	return view.Preview{
 		Text: view.Sprintf("A quiet topic keeps %s", view.Strong(fmt.Sprintf("%s, not %s", view.Span(oldest), view.Span(retention)))),

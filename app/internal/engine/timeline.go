@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func init() {
@@ -48,15 +48,15 @@ func (j *job) window(r *run) report.Window {
 }
 
 // seek resolves the request's cursor within its time range, and replays the log up to that time.
-func (j *job) seek(r *run) (at calc.Millis) {
+func (j *job) seek(r *run) (at units.Millis) {
 	w := j.window(r)
-	inside := func(at calc.Millis) bool { return w.From <= at && at <= w.To }
+	inside := func(at units.Millis) bool { return w.From <= at && at <= w.To }
 	automatic := r.Timeline.Peak().Allocated.At
 	if j.Options.Get(link.Record) != "" && r.Timeline.AtPeak().AwaitingAllocated > 0 {
 		// The peak is just before deleted files are removed. A record that is "still here" is not deleted yet.
 		automatic = max(0, automatic-r.Scenario.Log().FileDeleteDelayMs)
 	}
-	if first := r.Timeline.Counts().FirstDeletion; j.Range.Preset == view.RangeFirst && first != calc.Never {
+	if first := r.Timeline.Counts().FirstDeletion; j.Range.Preset == view.RangeFirst && first != units.Never {
 		automatic = first
 	}
 	switch {
@@ -149,6 +149,6 @@ func (j *job) cursor() view.Cursor {
 	return cursorData(at, report.CursorOf(r.look.Gauge(at), c, at))
 }
 
-func cursorData(at calc.Millis, c report.Cursor) view.Cursor {
+func cursorData(at units.Millis, c report.Cursor) view.Cursor {
 	return view.Cursor{At: at, Y: c.Y, Clock: c.Clock, Readout: c.Readout}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the topic whose retention or throughput is solved for.
@@ -104,16 +104,16 @@ func preselectedRow(plan *view.Document) int {
 func roughSize(row view.Row, defaults func(string) string) float64 {
 	value := func(key string) string { return cmp.Or(row.Settings.Get(key), defaults(key)) }
 	number := func(key string) float64 {
-		n, _ := calc.ParseBytes(value(key))
+		n, _ := units.ParseBytes(value(key))
 		return float64(n)
 	}
 	partitions, replicas := max(number("partitions"), 1), max(number("replication.factor"), 1)
 	key := ThroughputKeyOf(row.Settings)
-	rate, _ := calc.ParseRate(row.Settings.Get(key))
+	rate, _ := units.ParseRate(row.Settings.Get(key))
 	if rate.Zero() {
 		return max(number(TopicSize), number(PartitionSize)*partitions*replicas)
 	}
-	retention, _ := calc.ParseMillis(localRetention(row, defaults))
+	retention, _ := units.ParseMillis(localRetention(row, defaults))
 	if retention < 0 {
 		retention = math.MaxInt64
 	}

@@ -8,14 +8,15 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
-var settings = calc.Settings()
+var settings = core.Settings()
 
 // OtherKeys returns the settings that are set or invalid, except those in shown.
 func (s *Store) OtherKeys(shown []string) (keys []string) {
@@ -39,14 +40,14 @@ func (s *Store) IsTiered() bool { return s.scenario.Log().RemoteStorage }
 // KafkaVersion returns the version that is simulated.
 func (s *Store) KafkaVersion() string {
 	if s.ShowsPlan() {
-		return view.Clip(cmp.Or(s.Text("kafka.version"), s.Plan.Today.Get("kafka.version"), calc.Defaults().Get("kafka.version")))
+		return view.Clip(cmp.Or(s.Text("kafka.version"), s.Plan.Today.Get("kafka.version"), core.Defaults().Get("kafka.version")))
 	}
 	return s.scenario.Version().String()
 }
 
 // IsSetting reports whether key has a field in the form.
 func IsSetting(key string) bool {
-	_, _, ok := calc.SettingOf(key)
+	_, _, ok := core.SettingOf(key)
 	return ok
 }
 
@@ -82,7 +83,7 @@ func (s *Store) Field(key string) view.Field {
 }
 
 func (s *Store) field(key string) view.Field {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	f := view.Field{ID: view.FieldID(key), Key: key, Label: row.Label, Ignored: !row.Followed, Locked: s.IsLocked(key)}
 	unset := s.Settings
 	unset.Reset(key)
@@ -111,7 +112,7 @@ func (s *Store) field(key string) view.Field {
 	}
 
 	text, given := s.Settings.Given(key)
-	inherited := slices.IndexFunc(row.Inherits, func(syn calc.Synonym) bool { return s.Settings.IsSet(syn.Key) })
+	inherited := slices.IndexFunc(row.Inherits, func(syn core.Synonym) bool { return s.Settings.IsSet(syn.Key) })
 	switch f.Text = fallback; {
 	case given:
 		f.Text, f.Mark, f.Set = text, "", true
@@ -131,9 +132,9 @@ func (s *Store) field(key string) view.Field {
 	}
 
 	switch {
-	case row.Kind == calc.KindFlag:
+	case row.Kind == core.KindFlag:
 		f.Choices = view.Choices("true", "false")
-	case row.Kind == calc.KindWord:
+	case row.Kind == core.KindWord:
 		f.Choices = view.Choices(row.Words...)
 	case key == "cleanup.policy":
 		f.Choices = view.Choices("delete", "compact", "compact,delete") //text:no
@@ -167,7 +168,7 @@ func (s *Store) OptionFields(more []string) (fields []view.Field) {
 			f.Reading = "If autoscaling is on"
 		}
 		if f.Text != "" {
-			for _, problem := range calc.Problems(view.InstanceOf(s.Options.Only(link.Service)).Set(o.Key, f.Text)) {
+			for _, problem := range core.Problems(view.InstanceOf(s.Options.Only(link.Service)).Set(o.Key, f.Text)) {
 				f.Problem = view.ProblemText(problem, o.Key)
 			}
 		}
@@ -215,7 +216,7 @@ func (s *Store) serviceDefault(key string) (string, bool) {
 }
 
 // problemOf returns the problem of a setting or of a broker setting that it inherits from.
-func (s *Store) problemOf(row *calc.Setting) *calc.FieldError {
+func (s *Store) problemOf(row *core.Setting) *units.FieldError {
 	for _, p := range s.problems {
 		if RowKey(p.Key) == row.Key {
 			return p
@@ -226,7 +227,7 @@ func (s *Store) problemOf(row *calc.Setting) *calc.FieldError {
 
 // Time returns the value of a setting that is a time, or fallback if it is not set or invalid.
 func (s *Store) Time(key string, fallback view.Millis) view.Millis {
-	if at, err := calc.ParseMillis(s.Text(key)); err == nil {
+	if at, err := units.ParseMillis(s.Text(key)); err == nil {
 		return at
 	}
 	return fallback
@@ -234,7 +235,7 @@ func (s *Store) Time(key string, fallback view.Millis) view.Millis {
 
 // Stepped returns the next sensible value of a setting above or below text.
 func Stepped(key, text string, up bool) (string, bool) {
-	if row, _, ok := calc.SettingOf(key); ok {
+	if row, _, ok := core.SettingOf(key); ok {
 		return report.Stepped(&row, text, up)
 	}
 	return "", false
@@ -243,7 +244,7 @@ func Stepped(key, text string, up bool) (string, bool) {
 // Help describes a setting or an option.
 func Help(key string) (h view.Help) {
 	const unset = "Not set"
-	if row, _, ok := calc.SettingOf(key); ok {
+	if row, _, ok := core.SettingOf(key); ok {
 		h = view.Help{Label: row.Label, Key: key, Text: row.Doc, URL: report.Documentation(&row)}
 		h.Facts = h.Facts.With("Default", cmp.Or(row.Default, unset)).With("Valid values", report.Bounds(&row)).
 			With("Inherits from", report.Synonyms(&row)).With("Versions", report.Versions(&row)).With("Source", row.Source)

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Notices returns the status of the simulation and everything that is wrong with the input.
@@ -40,7 +40,7 @@ func (s *Store) NoticesBeside(hasForm bool) []view.Notice {
 	}
 
 	notices = append(notices, s.scopeNotices()...)
-	if hasForm && len(s.problems) > 0 && !slices.ContainsFunc(s.problems, func(p *calc.FieldError) bool { return !IsSetting(p.Key) }) {
+	if hasForm && len(s.problems) > 0 && !slices.ContainsFunc(s.problems, func(p *units.FieldError) bool { return !IsSetting(p.Key) }) {
 		text := view.Count(len(s.problems), "%s field needs attention.", "%s fields need attention.")
 		n := view.Noticef(view.Info, "%s The grey result is for other values.", text)
 		return append(notices, n.With(view.Action{Label: "Go to the field", Act: view.ActGo, Key: RowKey(s.problems[0].Key)}))
@@ -70,7 +70,7 @@ func (s *Store) PartitionProblems() (problems []view.Problem) {
 	return problems
 }
 
-func (s *Store) problemNotice(p *calc.FieldError) view.Notice {
+func (s *Store) problemNotice(p *units.FieldError) view.Notice {
 	key := RowKey(p.Key)
 	n := view.Noticef(view.Error, "%s %s", view.Code(p.Key), view.Suggesting(view.ProblemText(p, p.Key), p.Nearest))
 	used := s.Valid.Get(p.Key)

@@ -4,12 +4,14 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Outage is a period in which remote storage is unavailable. The setting "steps" holds all of them.
-type Outage = calc.Outage
+type Outage = sim.Outage
 
 // never is the end of an outage that does not end, as it is typed.
 const never = "never"
@@ -24,7 +26,7 @@ func (s *Store) steps() string { return link.Input(s.Valid).Get("steps") }
 
 // Outages returns the scenario's outages and the index of the selected one.
 func (s *Store) Outages() (all []Outage, selected int) {
-	all = calc.GivenOutages(s.steps())
+	all = core.GivenOutages(s.steps())
 	return all, max(0, min(s.outages.selected, len(all)-1))
 }
 
@@ -39,7 +41,7 @@ func (s *Store) SetOutage(o Outage) {
 
 func (s *Store) putOutage(i int, o Outage) {
 	s.SetWindow(s.Window())
-	s.Set("steps", calc.WithOutage(s.steps(), i, o))
+	s.Set("steps", core.WithOutage(s.steps(), i, o))
 }
 
 // AddOutage adds an outage near the middle of the time range, and selects it.
@@ -65,7 +67,7 @@ func (s *Store) Shifted(o Outage, part string, share float64) Outage {
 		o.To = max(o.From+w.Step(), min(snap(end+by, w), until))
 	default:
 		from := max(0, min(snap(o.From+by, w), until-w.Step()))
-		if o.To != calc.Never {
+		if o.To != units.Never {
 			o.To += from - o.From
 		}
 		o.From = from
@@ -87,7 +89,7 @@ func (s *Store) OutageTexts(o Outage) (from, to, problem string) {
 		_, problem = s.parseOutage(e.from, e.to)
 		return e.from, e.to, problem
 	}
-	if o.To == calc.Never {
+	if o.To == units.Never {
 		return o.From.Text(), never, ""
 	}
 	return o.From.Text(), o.To.Text(), ""
@@ -95,13 +97,13 @@ func (s *Store) OutageTexts(o Outage) (from, to, problem string) {
 
 func (s *Store) parseOutage(from, to string) (o Outage, problem string) {
 	parse := func(text string) view.Millis {
-		at, err := calc.ParseMillis(text)
+		at, err := units.ParseMillis(text)
 		if err != nil || at < 0 {
 			problem = fmt.Sprintf("“%s” is not a time. Enter a value such as 36h, 90min or 6d.", view.Clip(text))
 		}
 		return at
 	}
-	if o.To = calc.Never; to != never {
+	if o.To = units.Never; to != never {
 		o.To = parse(to)
 	}
 	switch o.From = parse(from); {

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -30,7 +30,7 @@ func IsClusterKey(key string) bool {
 // ClusterKeys returns the settings that the cluster of a plan can have, in alphabetical order.
 var ClusterKeys = sync.OnceValue(func() []string {
 	keys := []string{link.ClusterPolicy}
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		keys = append(keys, row.Key)
 	}
 	slices.Sort(keys)
@@ -54,9 +54,9 @@ var overrideKey = regexp.MustCompile(`(?:^|[\s,;]+)([^\s,;="]+)\s*=("[^"]*"?)?`)
 
 // nearestName returns the key or the usual name that a name probably stands for, or "".
 func nearestName(name string) string {
-	near := calc.NearestKey(strings.ToLower(name))
+	near := core.NearestKey(strings.ToLower(name))
 	_, err := link.ReadSetting(name, "")
-	if problems := calc.Problems(err); near == "" && problems != nil && problems[0].Problem == calc.ProblemUnknownSetting {
+	if problems := core.Problems(err); near == "" && problems != nil && problems[0].Problem == core.ProblemUnknownSetting {
 		return problems[0].Nearest
 	}
 	return near

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The settings of a daily peak.
@@ -34,40 +34,40 @@ type Day struct {
 // DayOf describes the day of a topic. ok is false unless it has a peak above its throughput, both in bytes or both in records.
 func DayOf(throughput, peak, hours string) (d Day, ok bool) {
 	peak = link.WithKeys(view.Pairs{{Key: PerTopic, Value: throughput}, {Key: Peak, Value: peak}}).Get(Peak)
-	low, _ := calc.ParseRate(throughput)
-	high, _ := calc.ParseRate(peak)
-	length, err := calc.ParseMillis(hours + "h") // a plain number is in hours
+	low, _ := units.ParseRate(throughput)
+	high, _ := units.ParseRate(peak)
+	length, err := units.ParseMillis(hours + "h") // a plain number is in hours
 	if err != nil {
-		length, err = calc.ParseMillis(hours)
+		length, err = units.ParseMillis(hours)
 	}
-	if err != nil || length <= 0 || length >= calc.Day || low.Zero() || low.Records() != high.Records() || !high.Above(low) {
+	if err != nil || length <= 0 || length >= units.Day || low.Zero() || low.Records() != high.Records() || !high.Above(low) {
 		return d, false
 	}
-	figure := func(r calc.Rate) string {
+	figure := func(r units.Rate) string {
 		if strings.Contains(throughput, "iB") {
 			return r.String()
 		}
 		return r.Decimal()
 	}
-	const day = int64(calc.Day)
+	const day = int64(units.Day)
 	rest, ofPeak := day-int64(length), high.Scaled(int64(length), day)
-	d = Day{OffPeak: figure(low), Average: figure(ofPeak.Plus(low.Scaled(rest, day))), OtherHours: calc.Millis(rest)}
-	daily := func(r calc.Rate) int64 { return r.Scaled(day, 1000).PerSecond() }
+	d = Day{OffPeak: figure(low), Average: figure(ofPeak.Plus(low.Scaled(rest, day))), OtherHours: units.Millis(rest)}
+	daily := func(r units.Rate) int64 { return r.Scaled(day, 1000).PerSecond() }
 	if left := daily(low) - daily(ofPeak); left > 0 {
-		d.AsAverage = view.Pairs{{Key: PerTopic, Value: roundedUp(calc.RateOf(calc.Bytes(left), d.OtherHours).Counting(low.Records()))}, {Key: Peak, Value: peak}}
+		d.AsAverage = view.Pairs{{Key: PerTopic, Value: roundedUp(units.RateOf(units.Bytes(left), d.OtherHours).Counting(low.Records()))}, {Key: Peak, Value: peak}}
 	}
 	return d, true
 }
 
 // roundedUp returns a rate as input text, with three digits unless it is very low.
-func roundedUp(r calc.Rate) string {
-	amount, per := r.PerSecond(), calc.Second
-	if amount < 100 && int64(calc.Second)%int64(r.Per()) != 0 {
-		amount, per = r.Scaled(int64(calc.Day), 1000).PerSecond(), calc.Day
+func roundedUp(r units.Rate) string {
+	amount, per := r.PerSecond(), units.Second
+	if amount < 100 && int64(units.Second)%int64(r.Per()) != 0 {
+		amount, per = r.Scaled(int64(units.Day), 1000).PerSecond(), units.Day
 	}
 	step := int64(1)
 	for amount/step >= 1000 {
 		step *= 10
 	}
-	return calc.RateOf(calc.Bytes(((amount-1)/step+1)*step), per).Counting(r.Records()).ShortText()
+	return units.RateOf(units.Bytes(((amount-1)/step+1)*step), per).Counting(r.Records()).ShortText()
 }

@@ -8,9 +8,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives a unit to a plain number that is typed into a field. Links, files and key=value texts never pass through it.
@@ -92,24 +93,24 @@ func Completed(key, text, unit string) string {
 	}
 	unit = cmp.Or(unit, usualUnits[key])
 	switch kind {
-	case calc.KindDuration:
+	case core.KindDuration:
 		if number >= rawTime {
 			return text
 		}
-	case calc.KindSize:
+	case core.KindSize:
 		if number >= rawSize {
 			return text
 		}
 		if smaller, ok := smallerUnits[key]; ok && number >= smaller.from && sizeOf(unit) > 2*sizeOf(smaller.unit) { // GiB is as good as GB
 			unit = smaller.unit
 		}
-	case calc.KindRate:
+	case core.KindRate:
 		if unit = cmp.Or(unit, "MB/s"); number >= rawSize && key == view.DiskGrowth { //text:no
 			unit = "B" + periodOf(unit) //text:no
 		} else if number >= rawSize && !view.InRecords("1"+unit) {
 			unit = "B/s" //text:no
 		}
-	case calc.KindPercent:
+	case core.KindPercent:
 		if (key == link.MaxUsage || key == view.UsedKey) && number < 1 && !view.IsSize("1"+unit) { // a fraction, as in the CLI
 			return strconv.FormatFloat(100*number, 'f', -1, 32) + "%"
 		}
@@ -141,7 +142,7 @@ func periodOf(unit string) string {
 // FactorOf returns a throughput as a multiple of today's, such as 1.5x. It returns "" unless both are rates of bytes.
 func FactorOf(tried, today string) string {
 	perSecond := func(text string) float64 {
-		rate, err := calc.ParseRate(text)
+		rate, err := units.ParseRate(text)
 		if err != nil || rate.Records() || IsPlainNumber(text) {
 			return 0
 		}
@@ -159,12 +160,12 @@ func RawReading(key, text string) string {
 		return ""
 	}
 	switch _, kind := quantityOf(key); kind {
-	case calc.KindDuration:
-		if time, err := calc.ParseMillis(text); err == nil && time != calc.Never {
+	case core.KindDuration:
+		if time, err := units.ParseMillis(text); err == nil && time != units.Never {
 			return view.Span(time)
 		}
-	case calc.KindSize:
-		if size, err := calc.ParseBytes(text); err == nil {
+	case core.KindSize:
+		if size, err := units.ParseBytes(text); err == nil {
 			return size.String()
 		}
 	}
@@ -172,26 +173,26 @@ func RawReading(key, text string) string {
 }
 
 // quantityOf returns the setting whose units a key has, and their kind. The key may start with a topic or a log directory.
-func quantityOf(key string) (string, calc.Kind) {
+func quantityOf(key string) (string, core.Kind) {
 	key = key[strings.LastIndexByte(key, ':')+1:]
 	key = cmp.Or(readLike[key], key)
-	row, synonym, isSetting := calc.SettingOf(key)
+	row, synonym, isSetting := core.SettingOf(key)
 	switch {
 	case key == link.MaxUsage || key == view.UsedKey:
-		return key, calc.KindPercent
+		return key, core.KindPercent
 	case key == view.DiskGrowth:
-		return key, calc.KindRate
+		return key, core.KindRate
 	case key == PeakHours || synonym != nil: // the label or the key names the unit
-		return key, calc.KindCount
-	case row.Kind == calc.KindLength:
-		return key, calc.KindSize
+		return key, core.KindCount
+	case row.Kind == core.KindLength:
+		return key, core.KindSize
 	case isSetting:
 		return key, row.Kind
 	}
 	if option, ok := provider.OptionOf(key); ok {
 		return key, option.Kind
 	}
-	return key, calc.KindText
+	return key, core.KindText
 }
 
 // IsPlainNumber reports whether a text is a number without a unit.
@@ -214,15 +215,15 @@ func unitIn(key, text string) string {
 	}
 	unit, isValid := match[1], false
 	switch key, kind := quantityOf(key); kind {
-	case calc.KindDuration:
-		_, err := calc.ParseMillis("1" + unit)
+	case core.KindDuration:
+		_, err := units.ParseMillis("1" + unit)
 		isValid = err == nil
-	case calc.KindSize:
+	case core.KindSize:
 		isValid = sizeOf(unit) > 0
-	case calc.KindRate:
-		_, err := calc.ParseRate("1" + unit)
+	case core.KindRate:
+		_, err := units.ParseRate("1" + unit)
 		isValid = err == nil || key == Peak && unit == "x"
-	case calc.KindPercent:
+	case core.KindPercent:
 		isShare := strings.HasPrefix(strings.TrimSpace(unit), "%")
 		if isShare && key == view.UsedKey { // the rest of a list is no unit
 			return "%"
@@ -240,7 +241,7 @@ func unitIn(key, text string) string {
 }
 
 // sizeOf returns the bytes in a unit, or 0 if it is no unit of size.
-func sizeOf(unit string) calc.Bytes {
-	size, _ := calc.ParseBytes("1" + unit)
+func sizeOf(unit string) units.Bytes {
+	size, _ := units.ParseBytes("1" + unit)
 	return size
 }

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Readings returns the meanings of a text that a field refuses as ambiguous, such as 500GiB and 500GB for 500G. Any other text has none.
@@ -31,7 +31,7 @@ func monthsOrMinutes(key, text string) []string {
 		return nil
 	}
 	count = strings.TrimSpace(count)
-	if _, err := calc.ParseMillis(count + " months"); err != nil {
+	if _, err := units.ParseMillis(count + " months"); err != nil {
 		return nil
 	}
 	return []string{count + " months", count + " min"} //text:no

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 type recorder struct{ sent, canceled []view.Request }
@@ -107,7 +107,7 @@ func TestConvertThroughput(t *testing.T) {
 func TestEverySettingHasAFieldAndHelp(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		assert.NotEmpty(t, s.Field(row.Key).Label, row.Key)
 		assert.NotEmpty(t, Help(row.Key).Text, row.Key)
 	}

@@ -5,8 +5,9 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The two scopes of the write throughput and of the measured size, and the age that goes with a size.
@@ -69,19 +70,19 @@ func (s *Store) ConvertThroughput(to string) {
 }
 
 // throughputOf returns the throughput of a valid input in the scope of a throughput setting.
-func throughputOf(in calc.Input, key string) string {
+func throughputOf(in core.Input, key string) string {
 	if key == PerTopic {
 		return link.TopicThroughput(in)
 	}
-	rate, _ := calc.ParseRate(in.Get(PerPartition)) // derived from a valid value
+	rate, _ := units.ParseRate(in.Get(PerPartition)) // derived from a valid value
 	return rate.ShortText()
 }
 
 // convertedSize returns the value of a size setting in the other scope. An invalid one stays as it was typed.
 func (s *Store) convertedSize(from string) string {
-	size, err := calc.ParseBytes(s.Text(from))
+	size, err := units.ParseBytes(s.Text(from))
 	replicas, _ := strconv.ParseInt(s.Field("replication.factor").Text, 10, 32) // it may be the service's default
-	copies := calc.Bytes(s.scenario.Partitions() * max(replicas, 1))
+	copies := units.Bytes(s.scenario.Partitions() * max(replicas, 1))
 	switch {
 	case err != nil || s.Valid.Get(from) != s.Text(from):
 		return s.Text(from)

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // timeline is the time range and the cursor that the user chose.
@@ -39,7 +39,7 @@ func (s *Store) openCursor(text string) {
 	if text == "" {
 		return
 	}
-	at, err := calc.ParseMillis(text)
+	at, err := units.ParseMillis(text)
 	if err != nil || at < 0 {
 		s.LinkProblems = append(s.LinkProblems, fmt.Sprintf("The link's cursor position “%s” is not a time. It is ignored.", view.Clip(text)))
 		return

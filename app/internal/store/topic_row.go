@@ -7,9 +7,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Messages is the field of a topic for a throughput in records per second.
@@ -82,7 +83,7 @@ func FieldText(row view.Row, key string) string {
 // asThroughput completes the text of the field [Messages]. It stays as it was typed, unless it names its own period or unit.
 func asThroughput(messages string) string {
 	typed := strings.TrimSuffix(messages, "/s") + view.RecordsPerSecond
-	if _, err := calc.ParseRate(typed); err != nil {
+	if _, err := units.ParseRate(typed); err != nil {
 		if read, err := link.ReadSetting("messages/s", messages); err == nil && read.Key == PerTopic {
 			return read.Value
 		}
@@ -208,7 +209,7 @@ func SettingProblem(key, text string) string {
 	if text == "" || !IsSetting(key) {
 		return ""
 	}
-	if problems := calc.Problems(new(calc.Input).Set(key, text)); len(problems) > 0 {
+	if problems := core.Problems(new(core.Input).Set(key, text)); len(problems) > 0 {
 		return view.Suggesting(view.ProblemText(problems[0], key), problems[0].Nearest)
 	}
 	return ""

@@ -6,8 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func enter(s *Store, row int, key, text string) { s.Enter(view.RowField(row, key), text) }
@@ -39,7 +40,7 @@ func TestMessagesAreReadAsPeopleWriteThem(t *testing.T) {
 		s := opened("view=sizing")
 		enter(s, 0, Messages, text)
 		assert.NotEmpty(t, FieldText(s.Plan.Topics[0], Messages), text)
-		if rate, err := calc.ParseRate(s.Plan.Topics[0].Settings.Get(PerTopic)); assert.NoError(t, err, text) {
+		if rate, err := units.ParseRate(s.Plan.Topics[0].Settings.Get(PerTopic)); assert.NoError(t, err, text) {
 			count, per := rate.Ratio()
 			assert.EqualValues(t, 20, count/int64(per), "%s per millisecond", text)
 			assert.True(t, rate.Records(), text)
@@ -70,7 +71,7 @@ func TestOverrides(t *testing.T) {
 
 func TestEverySettingIsReachableAsAnOverride(t *testing.T) {
 	t.Parallel()
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		changes, _ := OverrideChanges(nil, row.Key+"=1", IsSetting)
 		assert.Equal(t, view.Pairs{{Key: row.Key, Value: "1"}}, changes)
 	}

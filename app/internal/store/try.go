@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The scenario is how the topic is today. The option link.Try holds changes to try beside it, which no other view sees.
@@ -78,7 +79,7 @@ func differences(old, now view.Pairs) (changes view.Pairs) {
 func withBaselineAsToday(state link.State) link.State {
 	fragment := state.Options.Get(link.Baseline)
 	baseline, _ := link.Parse(fragment)
-	if _, err := calc.NewScenario(baseline.Settings); fragment == "" || err != nil {
+	if _, err := core.NewScenario(baseline.Settings); fragment == "" || err != nil {
 		return state
 	}
 	today := link.State{Settings: baseline.Settings, Options: state.Options.Without(link.Baseline)}
@@ -106,12 +107,12 @@ func (s *Store) validateTry() {
 	s.tryProblems = nil
 	for _, p := range s.Tried() {
 		if WithUnit(p.Key, p.Value) != "" {
-			s.tryProblems = append(s.tryProblems, &calc.FieldError{Key: p.Key, Problem: NeedsUnit(p.Key, p.Value)})
+			s.tryProblems = append(s.tryProblems, &units.FieldError{Key: p.Key, Problem: NeedsUnit(p.Key, p.Value)})
 		}
 	}
 	if len(s.Tried()) > 0 && s.tryProblems == nil {
-		_, err := calc.NewScenario(link.Input(s.TriedSettings()))
-		s.tryProblems = calc.Problems(err)
+		_, err := core.NewScenario(link.Input(s.TriedSettings()))
+		s.tryProblems = core.Problems(err)
 	}
 }
 
@@ -137,7 +138,7 @@ func withChangeAsTry(state link.State) link.State {
 		return state
 	}
 	changes := link.WordPairs(change)
-	if at, err := calc.ParseMillis(state.Options.Get(link.At)); err == nil {
+	if at, err := units.ParseMillis(state.Options.Get(link.At)); err == nil {
 		steps := strings.Trim(state.Settings.Get("steps"), "; \n") + "; " + at.Text() + " " + change
 		changes = view.Pairs{{Key: "steps", Value: strings.TrimPrefix(steps, "; ")}}
 	}

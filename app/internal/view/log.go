@@ -3,7 +3,7 @@ package view
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -79,7 +79,7 @@ const (
 // Tried returns the changes that a link tries. An empty value unsets its key.
 func Tried(options Pairs) Pairs {
 	return slices.DeleteFunc(link.Decode(options.Get(link.Try)), func(p Pair) bool {
-		_, _, isSetting := calc.SettingOf(p.Key)
+		_, _, isSetting := core.SettingOf(p.Key)
 		return !isSetting
 	})
 }

@@ -7,19 +7,20 @@ package view
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Plain types of the calc packages that the page draws without importing those packages.
 type (
-	Pair       = calc.Pair
+	Pair       = core.Pair
 	Pairs      = link.Pairs
-	Millis     = calc.Millis
-	Assumption = calc.Assumption
+	Millis     = units.Millis
+	Assumption = core.Assumption
 	Window     = report.Window
 	Words      = report.Words
 	Link       = report.Link

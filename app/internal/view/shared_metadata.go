@@ -3,7 +3,7 @@ package view
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -35,7 +35,7 @@ func (m SharedMetadata) AddTo(log link.State) link.State {
 		return p.Value == "delete" || p.Value == "-1" && !log.Settings.IsSet("log.retention.bytes")
 	})
 	if len(limits) > 0 {
-		rows = append(rows, link.MoreList.NewTopic(calc.MetadataTopicName, limits))
+		rows = append(rows, link.MoreList.NewTopic(core.MetadataTopicName, limits))
 	}
 	return log.WithFurtherTopics(link.MoreList.Format(rows))
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Code and Strong mark arguments of [Sprintf].
@@ -73,7 +73,7 @@ func Sentence(clause string) string {
 }
 
 // ProblemText describes an invalid value and its fix, for display under the field of key.
-func ProblemText(p *calc.FieldError, key string) string {
+func ProblemText(p *units.FieldError, key string) string {
 	text := Sentence(p.Problem)
 	switch {
 	case p.Key != key && p.Key != "":

@@ -3,9 +3,9 @@ package view
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // SizeKeys are the settings that give a topic's measured size.
@@ -31,7 +31,7 @@ const RecordsPerSecond = " records/s" //text:no
 
 // InRecords reports whether a throughput counts records, even if that count is invalid.
 func InRecords(throughput string) bool {
-	rate, err := calc.ParseRate(throughput)
+	rate, err := units.ParseRate(throughput)
 	return err == nil && rate.Records() || strings.HasSuffix(throughput, RecordsPerSecond)
 }
 

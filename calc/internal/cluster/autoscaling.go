@@ -1,9 +1,9 @@
 package cluster
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives a description the disks that autoscaling provides; see [usage.Autoscaling].
@@ -18,7 +18,7 @@ func Autoscale(d *Description, a usage.Autoscaling) {
 }
 
 // Continuing returns a policy for the new side of a comparison. grownTo is the size to which today's data has enlarged the disks, or 0.
-func Continuing(a usage.Autoscaling, today usage.Start, grownTo calc.Bytes) usage.Autoscaling {
+func Continuing(a usage.Autoscaling, today usage.Start, grownTo units.Bytes) usage.Autoscaling {
 	a.Start, a.IsSteady = min(max(a.Bought, grownTo), a.Most), false
 	a.Today.Size = max(a.Today.Size, grownTo)
 	if today.Used < a.Start || grownTo > 0 { // otherwise the change has smaller disks
@@ -29,7 +29,7 @@ func Continuing(a usage.Autoscaling, today usage.Start, grownTo calc.Bytes) usag
 
 // GrownTo returns the size to which autoscaling has enlarged today's disks, or 0 if they have that of the input. a may be nil. Without
 // a measurement, today is the simulated steady state, which the cluster has reached only if it fits.
-func GrownTo(a *usage.Autoscaling, today usage.Start) calc.Bytes {
+func GrownTo(a *usage.Autoscaling, today usage.Start) units.Bytes {
 	if a == nil {
 		return 0
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // large is a cluster with so many replicas of topics of 67 partitions with three replicas each, every topic with a rate of
@@ -15,13 +15,13 @@ func large(replicas int) *Description {
 	for id := range max(3, replicas/1000) {
 		b := placement.BrokerSpec{ID: int32(id), Rack: fmt.Sprint("r", id%3), Racked: true}
 		for k := range 4 {
-			b.Dirs = append(b.Dirs, placement.DirSpec{Path: fmt.Sprintf("/data%d", k), Size: 4 * calc.TiB})
+			b.Dirs = append(b.Dirs, placement.DirSpec{Path: fmt.Sprintf("/data%d", k), Size: 4 * units.TiB})
 		}
 		d.Brokers = append(d.Brokers, b)
 	}
 	for i := range max(1, replicas/200) {
 		d.Topics = append(d.Topics, Topic{
-			Name: fmt.Sprint("topic-", i), Partitions: 67, Replication: 3, Produce: calc.RateOf(calc.Bytes(i%500+1)*calc.MiB/4, calc.Second),
+			Name: fmt.Sprint("topic-", i), Partitions: 67, Replication: 3, Produce: units.RateOf(units.Bytes(i%500+1)*units.MiB/4, units.Second),
 		})
 	}
 	return d

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file starts the new side of a comparison from the data of its baseline.
@@ -93,8 +93,8 @@ func (c continuation) handOver(d *Description) {
 		log := StandIn(d, t).Apply(LogOf(d, t))
 		kept = convert(stored, func(s usage.Stored) usage.Stored { return s.Kept(log) })
 	}
-	t.beforeDeletion = convert(stored, func(s usage.Stored) calc.Bytes { return s.Bytes })
-	t.Present = slices.Concat(convert(kept, func(s usage.Stored) calc.Bytes { return s.Bytes }), make([]calc.Bytes, t.Partitions-len(kept)))
+	t.beforeDeletion = convert(stored, func(s usage.Stored) units.Bytes { return s.Bytes })
+	t.Present = slices.Concat(convert(kept, func(s usage.Stored) units.Bytes { return s.Bytes }), make([]units.Bytes, t.Partitions-len(kept)))
 	t.age = slices.MaxFunc(kept, func(a, b usage.Stored) int { return cmp.Compare(a.Age, b.Age) }).Age
 	if isDated := t.age > 0 || isForecast; isDated && !keepsTooMuch && !Unknown(d, t) && backlogOf(d, t) == 0 {
 		t.stored = stored
@@ -109,8 +109,8 @@ func respread(stored []usage.Stored, partitions int) []usage.Stored {
 		retained = usage.Retained{Bytes: intmath.Add(retained.Bytes, s.Retained.Bytes), Age: max(retained.Age, s.Retained.Age), IsTiered: retained.IsTiered || s.Retained.IsTiered}
 		all = usage.Stored{Bytes: intmath.Add(all.Bytes, s.Bytes), Age: max(all.Age, s.Age), Segment: max(all.Segment, s.Segment), Past: cmp.Or(all.Past, s.Past)}
 	}
-	all.Bytes /= calc.Bytes(partitions)
-	retained.Bytes /= calc.Bytes(partitions)
+	all.Bytes /= units.Bytes(partitions)
+	retained.Bytes /= units.Bytes(partitions)
 	all.Retained = retained
 	return slices.Repeat([]usage.Stored{all}, partitions)
 }

@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps a horizon from limiting the past of a cluster.
@@ -17,7 +17,7 @@ func runnerOfPast(d *Description, progress func(done, all int) bool) (*runner, e
 		return r, r.check()
 	}
 	r, err := checked(d)
-	settlesLater := func(c class) bool { return c.settles > d.Horizon && c.timeToSteadyState(d.Horizon) != calc.Never }
+	settlesLater := func(c class) bool { return c.settles > d.Horizon && c.timeToSteadyState(d.Horizon) != units.Never }
 	if err != nil || !HorizonChosen(d) || !slices.ContainsFunc(r.classes, settlesLater) {
 		return r, err
 	}

@@ -3,11 +3,11 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Permits gives package permit what the files show of a real cluster, for the moves of one export.
@@ -15,10 +15,10 @@ type Permits struct {
 	run         *runner
 	realCluster *realCluster
 	ledger      *permit.Ledger
-	sizes       map[replicaID]calc.Bytes // nil if no move is checked
-	freed       calc.Bytes               // see [Rollout.Freed]
-	waits       map[string]bool          // the topics whose configs change only after the moves
-	writes      map[int]throttle.Writes  // by class
+	sizes       map[replicaID]units.Bytes // nil if no move is checked
+	freed       units.Bytes               // see [Rollout.Freed]
+	waits       map[string]bool           // the topics whose configs change only after the moves
+	writes      map[int]throttle.Writes   // by class
 }
 
 type replicaID struct {
@@ -31,7 +31,7 @@ func PermitsOf(r *Result) *Permits { return newPermits(r.layout.runner) }
 
 func newPermits(run *runner, waiting ...string) *Permits {
 	p := &Permits{run: run, realCluster: &run.d.realCluster, waits: map[string]bool{}, writes: map[int]throttle.Writes{}}
-	p.sizes = make(map[replicaID]calc.Bytes, len(p.realCluster.sizes))
+	p.sizes = make(map[replicaID]units.Bytes, len(p.realCluster.sizes))
 	for _, topic := range waiting {
 		p.waits[topic] = true
 	}
@@ -55,7 +55,7 @@ func (l *loader) addRoom() {
 	if today == nil {
 		return
 	}
-	today.Crowded, today.Free = map[usage.DirID]bool{}, map[usage.DirID]calc.Bytes{}
+	today.Crowded, today.Free = map[usage.DirID]bool{}, map[usage.DirID]units.Bytes{}
 	p := &Permits{run: &runner{d: l.Description}, realCluster: &l.realCluster}
 	p.openLedger()
 	for _, b := range p.ledger.Brokers {
@@ -146,7 +146,7 @@ func (p *Permits) measure() {
 }
 
 // sizeOf returns what the largest replica of a partition holds today.
-func (p *Permits) sizeOf(partition placement.Partition) calc.Bytes {
+func (p *Permits) sizeOf(partition placement.Partition) units.Bytes {
 	i, known := p.run.byName[partition.Topic]
 	if !known {
 		return 0
@@ -209,7 +209,7 @@ func (p *Permits) Precautions() permit.Precautions { return p.ledger.Precautions
 func (p *Permits) Load() throttle.Load { return p.ledger.Load() }
 
 // FullIn returns when a disk is full while those moves run. forecast is that time without them.
-func (p *Permits) FullIn(forecast calc.Millis) calc.Millis {
+func (p *Permits) FullIn(forecast units.Millis) units.Millis {
 	// A topic of unknown throughput can count at its size limit from the start, which says nothing about the time.
 	if p.run.cluster.Disk() == 0 || forecast == 0 && p.run.unknownRates.Limited != nil {
 		forecast = throttle.NoForecast

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the replicas in the log directories that a change removes.
@@ -33,11 +33,11 @@ func (l *loader) emptyRemovedDirs() {
 		b.Cordoned = slices.DeleteFunc(slices.Clone(b.Cordoned), func(path string) bool { return !hasDir(b, path) })
 	}
 	index := l.brokerIndex()
-	stored := map[usage.DirID]calc.Bytes{}
+	stored := map[usage.DirID]units.Bytes{}
 	var homeless []homelessReplica
 	for _, t := range l.Topics {
 		for n, paths := range t.Dirs {
-			var size calc.Bytes
+			var size units.Bytes
 			if n < len(t.Present) {
 				size = t.Present[n]
 			}
@@ -67,13 +67,13 @@ func (l *loader) emptyRemovedDirs() {
 // homelessReplica is a measured replica in a removed log directory.
 type homelessReplica struct {
 	broker *placement.BrokerSpec
-	size   calc.Bytes
+	size   units.Bytes
 	path   *string // in [Topic.Dirs]
 }
 
 // shareBySize gives each replica, the largest first, the log directory of its broker that stores least. Kafka would choose by count, and
 // balancing cannot correct that between disks that are all too full.
-func shareBySize(replicas []homelessReplica, stored map[usage.DirID]calc.Bytes) {
+func shareBySize(replicas []homelessReplica, stored map[usage.DirID]units.Bytes) {
 	stable.Sort(replicas, func(a, b homelessReplica) int { return cmp.Compare(b.size, a.size) })
 	for _, r := range replicas {
 		var emptiest usage.DirID

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Rollout is the difference between a real cluster and the planned placement of a result.
@@ -47,7 +47,7 @@ type Rollout struct {
 	// today's replication factor, as Kafka requires.
 	Extended map[string][][]int32
 	// Freed is what the changed configs delete. The room for the copies and the levels count on that.
-	Freed calc.Bytes
+	Freed units.Bytes
 
 	Brokers   []placement.BrokerSpec // that run, and are not removed
 	Removed   []int32                // see [RemovedBrokers]
@@ -79,10 +79,10 @@ type Rollout struct {
 	Limit      int64 // max.disk.usage, in hundredths of a percent
 
 	Copies, Replicas   int // the replicas that are copied, and all that exist
-	Copied             calc.Bytes
+	Copied             units.Bytes
 	Now, During, After Level // of the fullest log directory, with today's data
 	Peak               Level // of the fullest log directory afterwards, until the horizon
-	FullBefore, Full   calc.Millis
+	FullBefore, Full   units.Millis
 
 	forecaster forecaster
 	permits    *Permits
@@ -110,7 +110,7 @@ type Move struct {
 }
 
 // Level is the usage of a log directory. Size is 0 if it is unknown.
-type Level struct{ Used, Size calc.Bytes }
+type Level struct{ Used, Size units.Bytes }
 
 // Empties reports whether brokers are removed, and the moves leave no replica on them.
 func (o *Rollout) Empties() bool {

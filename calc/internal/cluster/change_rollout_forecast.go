@@ -3,9 +3,9 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds how full the disks get before and after the moves of a rollout.
@@ -26,14 +26,14 @@ func (o *Rollout) Forecast(before, after usage.DiskGrowth) {
 }
 
 // FullWith is Full for the topics and sizes of another result, which has only a part of the change.
-func (o *Rollout) FullWith(part *Result, growth usage.DiskGrowth) calc.Millis {
+func (o *Rollout) FullWith(part *Result, growth usage.DiskGrowth) units.Millis {
 	f := o.forecaster
 	_, full := f.forecast(placedAs(part.layout.runner.sizes(), f.exported.Topics), growth)
 	return full
 }
 
 // FullDuring returns when a disk is full while the moves run. forecast is that time without them.
-func (o *Rollout) FullDuring(forecast calc.Millis) calc.Millis {
+func (o *Rollout) FullDuring(forecast units.Millis) units.Millis {
 	if o.permits == nil {
 		return forecast
 	}
@@ -41,7 +41,7 @@ func (o *Rollout) FullDuring(forecast calc.Millis) calc.Millis {
 }
 
 // forecast returns the peak of the fullest log directory, and when the first one is full.
-func (f forecaster) forecast(w *usage.Workload, growth usage.DiskGrowth) (Level, calc.Millis) {
+func (f forecaster) forecast(w *usage.Workload, growth usage.DiskGrowth) (Level, units.Millis) {
 	c := f.run.cluster.Planned()
 	c.Brokers, c.Balanced, c.Seeds = f.run.d.withRemovedBrokers(), false, 1
 	e := usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
@@ -66,15 +66,15 @@ func placedAs(w *usage.Workload, placed []usage.Topic) *usage.Workload {
 }
 
 // KeepingToday returns the measured topics of a comparison that lose less than 1 % of their size until some time.
-func KeepingToday(r *Result, until calc.Millis) map[string]bool {
+func KeepingToday(r *Result, until units.Millis) map[string]bool {
 	run, keeping := r.layout.runner, map[string]bool{}
 	for _, t := range run.topics {
-		var today, lowest calc.Bytes
+		var today, lowest units.Bytes
 		for partition, size := range t.beforeDeletion {
 			high := run.classes[t.classes[partition]].high
 			soon := high.Expanded(max(int(until/r.Span), 1) + 1)   // the first interval starts with today's size
 			if run.transition != nil && !run.transition.IsJudged { // it may start empty; see [runner.followTransition]
-				soon = []calc.Bytes{slices.Max(high)}
+				soon = []units.Bytes{slices.Max(high)}
 			}
 			today, lowest = intmath.Add(today, size), intmath.Add(lowest, min(slices.Min(soon), t.presentAt(partition)))
 		}

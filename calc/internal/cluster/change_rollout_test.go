@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // provenRollout returns a rollout without moves. The files show brokers 1 and 2 in one rack, 3 in another, and one partition on 1 and 3.
@@ -19,14 +19,14 @@ func provenRollout() (*rollout, *usage.Topic) {
 		topics: map[string]*inventory.Topic{"orders": {Partitions: &inventory.Count{N: 1}, Replicas: map[int32][]int32{0: {1, 3}}}},
 	}}
 	dirs := func() []placement.DirSpec {
-		return []placement.DirSpec{{Path: "/a", Size: calc.GiB}, {Path: "/b", Size: calc.GiB}}
+		return []placement.DirSpec{{Path: "/a", Size: units.GiB}, {Path: "/b", Size: units.GiB}}
 	}
 	for i, rack := range []string{"east", "east", "west"} {
 		id := int32(i + 1)
 		d.Brokers = append(d.Brokers, placement.BrokerSpec{ID: id, Rack: rack, Racked: true, Dirs: dirs()})
 		d.realCluster.brokers[id], d.realCluster.racks[id] = dirs(), rack
 	}
-	own := &Topic{Name: "orders", Replication: 2, Present: []calc.Bytes{1}}
+	own := &Topic{Name: "orders", Replication: 2, Present: []units.Bytes{1}}
 	o := &rollout{Permits: newPermits(&runner{d: d, topics: []*Topic{own}, byName: map[string]int32{"orders": 0}}), dirCounts: map[int32]int{1: 2, 2: 2, 3: 2}}
 	o.Rollout = Rollout{
 		Proof: Proven, Brokers: d.Brokers, FewestReplicas: map[string]int{}, Raised: map[string]int{},
@@ -137,7 +137,7 @@ func TestGuardsALaterMoveKeepsTheStepsOfAnEarlierOne(t *testing.T) {
 
 // A log directory that a move names cannot be cordoned, so the moves that may need that cordon are permitted first.
 func TestGuardsAMoveToANearlyFullDiskIsPlannedLast(t *testing.T) {
-	for used, want := range map[calc.Bytes][]int32{500 * calc.MiB: {0, 1}, 900 * calc.MiB: {1, 0}} {
+	for used, want := range map[units.Bytes][]int32{500 * units.MiB: {0, 1}, 900 * units.MiB: {1, 0}} {
 		o, today := provenRollout()
 		o.ledger.Limit = 80 * 100
 		o.ledger.Dir(permit.Place{Broker: 2, Path: "/a"}).Used = used

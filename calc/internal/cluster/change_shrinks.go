@@ -3,10 +3,10 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the topics that a change shrinks. It goes by the settings, because a change may shrink data in one way and grow it in another.
@@ -41,10 +41,10 @@ func ShrunkTopics(today, d *Description) (names []string) {
 }
 
 // UsedSpaceToday returns the bytes of all replicas of the data that only disk.used shows. today is as in [ShrinksUsedSpace].
-func UsedSpaceToday(today, d *Description) calc.Bytes {
+func UsedSpaceToday(today, d *Description) units.Bytes {
 	today = baselineOr(today, d)
 	was := DiskUsageOf(today)
-	return calc.Bytes(intmath.Mul(int64(total(today.onDisk(was, was.size.Sizes))), was.size.Replicas))
+	return units.Bytes(intmath.Mul(int64(total(today.onDisk(was, was.size.Sizes))), was.size.Replicas))
 }
 
 func baselineOr(today, d *Description) *Description {

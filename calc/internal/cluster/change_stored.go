@@ -3,16 +3,16 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file estimates how much of today's data a change deletes at once, and how much it copies.
 
 // oneCopy returns what one replica of each partition stores today, and what the next retention check leaves of that. isKnown is false
 // if the topic may keep records that have expired.
-func (c TopicChange) oneCopy() (today, kept calc.Bytes, isKnown bool) {
+func (c TopicChange) oneCopy() (today, kept units.Bytes, isKnown bool) {
 	if c.Was == nil {
 		return 0, 0, true
 	}
@@ -32,11 +32,11 @@ func (c TopicChange) oneCopy() (today, kept calc.Bytes, isKnown bool) {
 	return bytesTimes(today, count), bytesTimes(kept, count), past.size == nil || !isUnexplained(past.size)
 }
 
-func bytesTimes(b calc.Bytes, n int64) calc.Bytes { return calc.Bytes(intmath.Mul(int64(b), n)) }
+func bytesTimes(b units.Bytes, n int64) units.Bytes { return units.Bytes(intmath.Mul(int64(b), n)) }
 
 // Freed returns what all replicas of a measured topic store today, and how much of that the next retention check deletes. That is 0 if it
 // would rest on an assumed retention time.
-func (c TopicChange) Freed() (today, freed calc.Bytes) {
+func (c TopicChange) Freed() (today, freed units.Bytes) {
 	if c.Was == nil || c.Was.Present == nil {
 		return 0, 0
 	}
@@ -50,12 +50,12 @@ func (c TopicChange) Freed() (today, freed calc.Bytes) {
 
 // Copied estimates the bytes that a reassignment copies, if the data is spread evenly on both sides. It is 0 if a file shows where the
 // replicas are, if the size of a topic is unknown, or if the number of racks changes.
-func (d *Delta) Copied(before, after usage.Cluster) (copied calc.Bytes) {
+func (d *Delta) Copied(before, after usage.Cluster) (copied units.Bytes) {
 	isLocated := func(t TopicChange) bool { return t.Was != nil && t.Was.Assignment != nil }
 	if d.Unknown != nil || len(before.Racks()) != len(after.Racks()) || slices.ContainsFunc(d.Topics(), isLocated) {
 		return 0
 	}
-	byReplication := map[[2]int]calc.Bytes{}
+	byReplication := map[[2]int]units.Bytes{}
 	for _, t := range d.Topics() {
 		if t.Was != nil {
 			_, kept, _ := t.oneCopy()
@@ -79,8 +79,8 @@ type dirNumber struct {
 }
 
 // spreadEvenly returns what each log directory stores of the replicas of some data.
-func spreadEvenly(c usage.Cluster, oneCopy calc.Bytes, replication int) map[dirNumber]calc.Bytes {
-	stored, racks := map[dirNumber]calc.Bytes{}, c.Racks()
+func spreadEvenly(c usage.Cluster, oneCopy units.Bytes, replication int) map[dirNumber]units.Bytes {
+	stored, racks := map[dirNumber]units.Bytes{}, c.Racks()
 	all := bytesTimes(oneCopy, int64(replication))
 	for _, rack := range racks {
 		sharers := len(c.Brokers)
@@ -90,7 +90,7 @@ func spreadEvenly(c usage.Cluster, oneCopy calc.Bytes, replication int) map[dirN
 		for _, i := range rack {
 			broker := c.Brokers[i]
 			for k := range broker.Dirs {
-				stored[dirNumber{broker.ID, k}] = all / calc.Bytes(sharers*len(broker.Dirs))
+				stored[dirNumber{broker.ID, k}] = all / units.Bytes(sharers*len(broker.Dirs))
 			}
 		}
 	}

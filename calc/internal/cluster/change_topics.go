@@ -3,9 +3,10 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file says what a change does to each topic, so that its cause and its fixes can be about what the user has changed.
@@ -14,7 +15,7 @@ import (
 type TopicChange struct {
 	*Topic
 	Was      *Topic // nil for a new topic
-	Old, Log calc.LogConfig
+	Old, Log sim.LogConfig
 	// IsTouched reports that it is new, or that its partitions get other writes or another config.
 	IsTouched bool
 	// RetentionAssumed reports that only Kafka's default stands for the retention time that it has today.
@@ -63,11 +64,11 @@ func (d *Description) assumesRetention(t *Topic) bool {
 }
 
 // Input returns the settings of the topic after the change.
-func (c TopicChange) Input() calc.Input { return c.d.TopicInput(c.Topic) }
+func (c TopicChange) Input() core.Input { return c.d.TopicInput(c.Topic) }
 
 // Scenario returns one partition of the topic after the change.
-func (c TopicChange) Scenario() (calc.Scenario, error) {
-	return calc.NewScenario(InputOf(c.d, c.Topic))
+func (c TopicChange) Scenario() (core.Scenario, error) {
+	return core.NewScenario(InputOf(c.d, c.Topic))
 }
 
 // ChangesThroughput reports whether the producers of an existing topic write more or less. Another compression alone does not count.

@@ -3,7 +3,6 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -11,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the writes and the leader of a partition that an export moves.
@@ -43,7 +43,7 @@ func (p *Permits) withTraffic(m permit.Move) permit.Move {
 	}
 	m.Writes = p.writes[n]
 	if t.observed != nil {
-		m.Peak = max(m.Peak, calc.ByteRate(intmath.MulDiv(int64(m.Mean), estimate.PeakRatio(t.observed), traffic.Whole)))
+		m.Peak = max(m.Peak, units.ByteRate(intmath.MulDiv(int64(m.Mean), estimate.PeakRatio(t.observed), traffic.Whole)))
 	}
 	return m
 }
@@ -63,13 +63,13 @@ func (v *realCluster) leaderOf(p placement.Partition) *int32 {
 
 // writes returns the throughput of a partition in its first week, by its settings.
 func (c *class) writes() throttle.Writes {
-	const week, peakWindow = 7 * calc.Day, 10 * calc.Minute
+	const week, peakWindow = 7 * units.Day, 10 * units.Minute
 	w := throttle.Writes{Mean: c.writtenAt(0), Known: !c.unknown}
 	if in := c.input; slices.ContainsFunc(CurveKeys, in.IsSet) {
 		in.Reset("backlog") // the data at the start is no throughput
 		if s, err := scenarioFor(in, week); err == nil {
 			w.Mean = s.MeanRate()
-			w.Peak = calc.ByteRate(s.MostBytes(peakWindow) / calc.Bytes(peakWindow/calc.Second))
+			w.Peak = units.ByteRate(s.MostBytes(peakWindow) / units.Bytes(peakWindow/units.Second))
 		}
 	}
 	return w

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestALoadThatEndsNeedsNoEmptyLog(t *testing.T) {
@@ -19,7 +19,7 @@ func TestALoadThatEndsNeedsNoEmptyLog(t *testing.T) {
 	for range 12 {
 		topic := fmt.Sprintf(`{"name":"t","produce":"%dkB/s","settings":{"retention.ms":"%dd","produce.stop":"%dd"}}`,
 			1+random.IntN(900), 1+random.IntN(4), 1+random.IntN(5))
-		stored := usage.Stored{Bytes: calc.Bytes(1+random.IntN(90)) * calc.GiB, Age: calc.Day, Segment: calc.GiB}
+		stored := usage.Stored{Bytes: units.Bytes(1+random.IntN(90)) * units.GiB, Age: units.Day, Segment: units.GiB}
 		prepared := func() (*runner, *class) {
 			r := newRunner(decode(t, describe(topic, "")), nil)
 			require.NoError(t, r.check())
@@ -51,7 +51,7 @@ func TestTheCurveOfATransitionNeedsNoFurtherPlacements(t *testing.T) {
 		text := describe(strings.Join(topics, ","), "")
 		baseline, err := NewBaseline(decode(t, text), usage.Goals{}, usage.Goals{}, nil)
 		require.NoError(t, err)
-		curve := func(seeds int) []calc.Bytes {
+		curve := func(seeds int) []units.Bytes {
 			d := decode(t, text)
 			baseline.HandOver(d)
 			r, err := RunWorst(d, seeds, nil)

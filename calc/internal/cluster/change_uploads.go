@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says how fast today's data is uploaded if a change turns tiering on.
@@ -23,7 +24,7 @@ func (d *Description) awaitsUpload(t *Topic) bool {
 }
 
 // uploadAssumption names the default that the time of those uploads rests on. ok is false if there is none.
-func (d *Description) uploadAssumption() (a calc.Assumption, ok bool) {
+func (d *Description) uploadAssumption() (a core.Assumption, ok bool) {
 	const key = "remote.upload.rate"
 	for i := range d.Topics {
 		t := &d.Topics[i]
@@ -31,17 +32,17 @@ func (d *Description) uploadAssumption() (a calc.Assumption, ok bool) {
 			continue
 		}
 		in := d.TopicInput(t)
-		rate, _ := calc.ParseRate(in.Get(key)) // the simulation reports invalid values
-		quota, _ := calc.ParseBytes(in.Get(upload.QuotaKey))
+		rate, _ := units.ParseRate(in.Get(key)) // the simulation reports invalid values
+		quota, _ := units.ParseBytes(in.Get(upload.QuotaKey))
 		limit := upload.LimitOf(sim.RemoteConfig{Upload: rate, CopyQuota: quota}, t.stored[0].Segment)
 		share := int64(t.stored[0].QuotaShare)
 		switch isByRate := share == 0 || share > rate.PerSecond() || limit == upload.ByCopiers; {
 		case isByRate && !in.IsSet(key):
 			why := fmt.Sprintf("Each broker uploads today's data of up to %d partitions at a time, each at this rate. Its network or disk may allow less.", upload.Copiers)
-			return calc.Assumption{Key: key, Value: in.Get(key), Why: why}, true
+			return core.Assumption{Key: key, Value: in.Get(key), Why: why}, true
 		case !isByRate && limit == upload.ByWindow:
 			why := fmt.Sprintf("Each broker uploads one segment every %d seconds, which exceeds its upload quota. Kafka counts an upload only for that long.", upload.WindowSeconds)
-			return calc.Assumption{Key: "remote.log.manager.copy.quota.window.num", Value: strconv.Itoa(upload.WindowSeconds), Why: why}, true
+			return core.Assumption{Key: "remote.log.manager.copy.quota.window.num", Value: strconv.Itoa(upload.WindowSeconds), Why: why}, true
 		}
 	}
 	return a, false
@@ -58,7 +59,7 @@ func (d *Description) shareUploadQuota() {
 		return
 	}
 	var queue upload.Queue
-	rates := make([]calc.ByteRate, len(r.classes))
+	rates := make([]units.ByteRate, len(r.classes))
 	for i := range r.classes {
 		rates[i] = r.classes[i].changed().Rate
 	}

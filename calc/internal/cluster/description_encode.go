@@ -7,9 +7,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The parts of a description in JSON. docs/cluster.md describes their fields.
@@ -96,7 +97,7 @@ func pointerIf[T any](set bool, v T) *T {
 	return nil
 }
 
-func settingsJSON(pairs []calc.Pair) map[string]string {
+func settingsJSON(pairs []core.Pair) map[string]string {
 	settings := map[string]string{}
 	for _, p := range pairs {
 		settings[p.Key] = p.Value
@@ -198,7 +199,7 @@ func encodeStep(c Change) stepJSON {
 		step = stepJSON{}
 	}
 	if step["at"] = c.At.Text(); c.Throttle > 0 {
-		step["throttle"] = calc.RateOf(calc.Bytes(c.Throttle), calc.Second).Text()
+		step["throttle"] = units.RateOf(units.Bytes(c.Throttle), units.Second).Text()
 	}
 	maps.DeleteFunc(step, func(key string, v any) bool {
 		return v == nil || key == "topic" && v == "" || key == "replace" && v == true

@@ -3,17 +3,19 @@ package cluster
 import (
 	"encoding/binary"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file remembers what follows from the settings of a topic. One answer asks for it dozens of times per topic, and an edit changes few topics.
 
 // The results of [Description.TopicInput], [Description.newLoadedInput] and [LogOf], up to a limit in bytes.
 var (
-	topicInputs  = memo.New(4<<20, func(key string, _ calc.Input) int { return 512 + 2*len(key) })
-	loadedInputs = memo.New(4<<20, func(key string, _ calc.Input) int { return 512 + 2*len(key) })
-	topicLogs    = memo.New(4<<20, func(key string, _ calc.LogConfig) int { return 512 + len(key) })
+	topicInputs  = memo.New(4<<20, func(key string, _ core.Input) int { return 512 + 2*len(key) })
+	loadedInputs = memo.New(4<<20, func(key string, _ core.Input) int { return 512 + 2*len(key) })
+	topicLogs    = memo.New(4<<20, func(key string, _ sim.LogConfig) int { return 512 + len(key) })
 )
 
 // inputKey identifies everything that [Description.newTopicInput] reads.
@@ -29,7 +31,7 @@ func (d *Description) loadKey(t *Topic) string {
 		produce = t.Produce.ShortText()
 	}
 	key = appendPair(key, SkewText(t.typableSkew()), produce)
-	size, age := calc.Bytes(-1), calc.Millis(0)
+	size, age := units.Bytes(-1), units.Millis(0)
 	if t.size != nil && t.size.Bytes != 0 {
 		if size = MeanSize(t); t.observed != nil {
 			age = t.size.Age

@@ -7,32 +7,33 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestRememberedInputsAreThoseOfTheTopic(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	pairs := []calc.Pair{
+	pairs := []core.Pair{
 		{Key: "retention.ms", Value: "1d"}, {Key: "retention.ms", Value: "2d"}, {Key: "segment.ms", Value: "1d"},
 		{Key: "retention.ms", Value: "1d\nsegment.ms=1d"},
 	}
-	some := func() (settings []calc.Pair) {
+	some := func() (settings []core.Pair) {
 		for range random.IntN(2) {
 			settings = append(settings, pairs[random.IntN(len(pairs))])
 		}
 		return settings
 	}
 	hidden := []inventory.Unknown{{Key: "retention.ms", Why: "Not shown."}, {Key: "retention.ms", Why: "Not listed."}}
-	version, err := calc.ParseVersion("3.6")
+	version, err := units.ParseVersion("3.6")
 	require.NoError(t, err)
-	rate, err := calc.ParseRate("1MB/s")
+	rate, err := units.ParseRate("1MB/s")
 	require.NoError(t, err)
 	for i := range 1000 {
-		d := &Description{Settings: some(), Version: []calc.Version{0, version}[random.IntN(2)], unknown: hidden[:random.IntN(2)]}
+		d := &Description{Settings: some(), Version: []units.Version{0, version}[random.IntN(2)], unknown: hidden[:random.IntN(2)]}
 		topic := &Topic{Settings: some(), Partitions: 1 + random.IntN(2), Replication: 1 + random.IntN(2), unknown: hidden[1 : 1+random.IntN(2)]}
 		topic.unset.partitions, topic.unset.replication = random.IntN(2) == 0, random.IntN(2) == 0
 		want := d.newTopicInput(topic)
@@ -41,12 +42,12 @@ func TestRememberedInputsAreThoseOfTheTopic(t *testing.T) {
 			require.Equal(t, new(infer.Cache).Log(want), LogOf(d, topic))
 		}
 		for range 8 {
-			d.Horizon, topic.unset.produce = calc.Millis(random.IntN(2))*calc.Day, random.IntN(2) == 0
-			topic.Produce = []calc.Rate{{}, rate}[random.IntN(2)]
+			d.Horizon, topic.unset.produce = units.Millis(random.IntN(2))*units.Day, random.IntN(2) == 0
+			topic.Produce = []units.Rate{{}, rate}[random.IntN(2)]
 			topic.observed = []*estimate.Topic{nil, {}}[random.IntN(2)]
-			bytes := calc.Bytes(random.IntN(3)) << 30
-			topic.Present = slices.Repeat([]calc.Bytes{bytes}, topic.Partitions)
-			topic.size = &measured.Size{Bytes: bytes * calc.Bytes(topic.Partitions), Sizes: topic.Present, Age: calc.Millis(random.IntN(2)) * calc.Day}
+			bytes := units.Bytes(random.IntN(3)) << 30
+			topic.Present = slices.Repeat([]units.Bytes{bytes}, topic.Partitions)
+			topic.size = &measured.Size{Bytes: bytes * units.Bytes(topic.Partitions), Sizes: topic.Present, Age: units.Millis(random.IntN(2)) * units.Day}
 			require.Equal(t, d.newLoadedInput(topic), InputOf(d, topic))
 		}
 		changed := d.TopicInput(topic) // a caller's changes stay in its copy

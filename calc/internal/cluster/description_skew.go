@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
@@ -39,33 +39,33 @@ type Key struct {
 // maxWeight keeps the rate of each partition exact.
 const maxWeight = 1 << 30
 
-// ParseSkew parses the syntax of [calc.ParseSkew].
+// ParseSkew parses the syntax of [core.ParseSkew].
 func ParseSkew(text string) (Skew, error) {
-	s, err := calc.ParseSkew(text)
+	s, err := core.ParseSkew(text)
 	switch {
 	case err != nil || s.Even():
 		return Skew{}, err
 	case s.Weights != nil:
 		return Skew{Kind: Weights, Weights: s.Weights}, nil
 	case s.Keys != nil:
-		return Skew{Kind: Keyed, Keys: convert(s.Keys, func(k calc.SkewKey) Key { return Key(k) })}, nil
+		return Skew{Kind: Keyed, Keys: convert(s.Keys, func(k core.SkewKey) Key { return Key(k) })}, nil
 	}
 	return Skew{Kind: Zipf, Exponent: s.Zipf}, nil
 }
 
 // weights returns the weight of each partition and the sum of all weights.
 func (s Skew) weights(partitions int) (shares []int64, sum int64, err error) {
-	var skew calc.Skew
+	var skew core.Skew
 	switch s.Kind {
 	case Zipf:
 		skew.Zipf = s.Exponent
 	case Weights:
 		skew.Weights = append([]int64{}, s.Weights...)
 	case Keyed:
-		skew.Keys = convert(s.Keys, func(k Key) calc.SkewKey { return calc.SkewKey(k) })
+		skew.Keys = convert(s.Keys, func(k Key) core.SkewKey { return core.SkewKey(k) })
 	}
 	shares, sum, err = skew.Shares(partitions)
-	if problems := calc.Problems(err); problems != nil {
+	if problems := core.Problems(err); problems != nil {
 		err = fmt.Errorf("the skew %s; %s", problems[0].Problem, problems[0].WayOut())
 	}
 	return shares, sum, err

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -16,9 +16,9 @@ import (
 
 // InputOf returns everything that a description says about a topic: [Description.TopicInput], its throughput and skew, the
 // horizon, and the steps that change its settings or its throughput.
-func InputOf(d *Description, t *Topic) calc.Input {
-	in := loadedInputs.Get(d.loadKey(t), func() calc.Input { return d.newLoadedInput(t) })
-	set := func(key, value string) { _ = in.Set(key, value) } // calc.NewScenario reports invalid values
+func InputOf(d *Description, t *Topic) core.Input {
+	in := loadedInputs.Get(d.loadKey(t), func() core.Input { return d.newLoadedInput(t) })
+	set := func(key, value string) { _ = in.Set(key, value) } // core.NewScenario reports invalid values
 	markDiskUsage(&in, t)
 	if len(d.Changes) == 0 {
 		return in
@@ -44,9 +44,9 @@ func InputOf(d *Description, t *Topic) calc.Input {
 }
 
 // newLoadedInput is [InputOf] without the steps and disk.used. It may read only what [Description.loadKey] identifies.
-func (d *Description) newLoadedInput(t *Topic) calc.Input {
+func (d *Description) newLoadedInput(t *Topic) core.Input {
 	in := d.TopicInput(t)
-	set := func(key, value string) { _ = in.Set(key, value) } // calc.NewScenario reports invalid values
+	set := func(key, value string) { _ = in.Set(key, value) } // core.NewScenario reports invalid values
 	if d.Horizon > 0 {
 		set("horizon", d.Horizon.Text())
 	}
@@ -169,7 +169,7 @@ func AssumesOneReplica(d *Description) map[string]bool {
 }
 
 // Assumed returns the assumptions of the merge, which are about the brokers and the series.
-func Assumed(d *Description) []calc.Assumption { return d.assumed }
+func Assumed(d *Description) []core.Assumption { return d.assumed }
 
 // Unassign removes a topic's replica assignment, so that the controller places it. It reports whether there was one.
 func Unassign(t *Topic) bool {

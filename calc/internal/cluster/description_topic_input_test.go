@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 func TestInputHasATrafficStepAtTheStart(t *testing.T) {
 	t.Parallel()
 	d := decode(t, describe(`{"name":"t","partitions":3,"produce":"1MB/s"}`, `,"steps":[{"at":"0s","traffic":3}]`))
-	s, err := calc.NewScenario(InputOf(d, &d.Topics[0]))
+	s, err := core.NewScenario(InputOf(d, &d.Topics[0]))
 	require.NoError(t, err)
 	assert.EqualValues(t, 1_000_000, s.Rate().PerSecond(), "per partition")
 }

@@ -6,8 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file adds log directories from the command line, and says where the partitions go that are created afterwards.
@@ -29,7 +30,7 @@ func (l *loader) scheduleAddedDir() {
 			own.Size = b.Dirs[len(b.Dirs)-1].Size
 		}
 		if err == nil && hasDir(&b, dir.Path) {
-			err = &calc.FieldError{Problem: fmt.Sprintf("is already a log directory of broker %d", b.ID), Hint: "use another path"}
+			err = &units.FieldError{Problem: fmt.Sprintf("is already a log directory of broker %d", b.ID), Hint: "use another path"}
 		}
 		if !slices.Contains(l.realCluster.down(), b.ID) {
 			steps = append(steps, Change{Do: placement.AddDir{Broker: b.ID, Dir: own}})
@@ -153,14 +154,14 @@ func (p *layout) createAdded() bool {
 	return true
 }
 
-func parseAddedDir(text string) (placement.DirSpec, *calc.FieldError) {
+func parseAddedDir(text string) (placement.DirSpec, *units.FieldError) {
 	path, size, isSized := strings.Cut(text, ":")
 	dir := placement.DirSpec{Path: strings.TrimSuffix(path, "/")}
 	if !strings.HasPrefix(dir.Path, "/") || strings.Contains(text, ",") {
-		return dir, &calc.FieldError{Problem: "is not one absolute path", Hint: "write add_dir=/data/c, or add_dir=/data/c:2TB with its size"}
+		return dir, &units.FieldError{Problem: "is not one absolute path", Hint: "write add_dir=/data/c, or add_dir=/data/c:2TB with its size"}
 	}
-	if dir.Size, _ = calc.ParseBytes(size); isSized && dir.Size < calc.MiB {
-		return dir, &calc.FieldError{Problem: "does not end with the size of a disk", Hint: "specify one with a unit, as in add_dir=/data/c:2TB"}
+	if dir.Size, _ = units.ParseBytes(size); isSized && dir.Size < units.MiB {
+		return dir, &units.FieldError{Problem: "does not end with the size of a disk", Hint: "specify one with a unit, as in add_dir=/data/c:2TB"}
 	}
 	return dir, nil
 }
@@ -173,7 +174,7 @@ type NewReplicas struct {
 	// existing partitions are not known. MostNext is that of the broker with the most.
 	Next, MostNext int
 	// Assumed are the partition counts of the internal topics, unless the files show those.
-	Assumed []calc.Assumption
+	Assumed []core.Assumption
 }
 
 // PathCount is the number of new replicas in the log directories with one path.
@@ -232,7 +233,7 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 	}
 	for _, t := range r.layout.topics {
 		if t.internal() && n.Paths != nil {
-			n.Assumed = append(n.Assumed, calc.Assumption{Key: t.Name + ":partitions", Value: strconv.Itoa(t.Partitions),
+			n.Assumed = append(n.Assumed, core.Assumption{Key: t.Name + ":partitions", Value: strconv.Itoa(t.Partitions),
 				Why: "This is Kafka's default. Add the output of kafka-log-dirs.sh to count the partitions that exist."})
 		}
 	}

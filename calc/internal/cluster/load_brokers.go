@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // DefaultLogDir is the log directory of a broker for which the input names none.
@@ -22,7 +23,7 @@ const DefaultLogDir = usage.DefaultLogDir
 
 // UniformBrokers returns count brokers with IDs from 1, each with one log directory of a size (0 if
 // unknown). With racks above 1, the brokers are assigned to racks in turn.
-func UniformBrokers(count, racks int, size calc.Bytes) []placement.BrokerSpec {
+func UniformBrokers(count, racks int, size units.Bytes) []placement.BrokerSpec {
 	return usage.UniformBrokers(count, racks, placement.DirSpec{Path: DefaultLogDir, Size: size})
 }
 
@@ -33,7 +34,7 @@ func (d *Description) Racks() int { return len(usage.Cluster{Brokers: d.Brokers}
 func (d *Description) BrokersAssumed() bool { return d.brokersAssumed }
 
 func (d *Description) assume(key, value, why string) {
-	d.assumed = append(d.assumed, calc.Assumption{Key: key, Value: value, Why: why})
+	d.assumed = append(d.assumed, core.Assumption{Key: key, Value: value, Why: why})
 }
 
 // BrokerKeys are the settings that describe the cluster as a whole: its brokers, the placement of replicas, and its total
@@ -47,27 +48,27 @@ func IsBrokerKey(key string) bool { return slices.Contains(BrokerKeys, key) }
 type brokerOverrides struct {
 	count, racks int
 	volumes      int
-	disk         calc.Bytes // per broker
+	disk         units.Bytes // per broker
 	dirs         []string
-	sizes        []calc.Bytes // of dirs; see [CutDirSizes]
-	counted      bool         // dirs were specified as a number
-	removal      *calc.Pair   // the setting [RemoveBrokerKey]
+	sizes        []units.Bytes // of dirs; see [CutDirSizes]
+	counted      bool          // dirs were specified as a number
+	removal      *core.Pair    // the setting [RemoveBrokerKey]
 }
 
 // parsePlacement reports whether the value of placement is balanced.
 func parsePlacement(text string) (balanced bool, err error) {
 	word := strings.ToLower(strings.TrimSpace(text))
 	if word != "kafka" && word != "balanced" {
-		err = &calc.FieldError{Value: text, Problem: "is not a placement", Hint: "use kafka or balanced"}
+		err = &units.FieldError{Value: text, Problem: "is not a placement", Hint: "use kafka or balanced"}
 	}
 	return word == "balanced", err
 }
 
-func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) {
-	count := func(p calc.Pair) int {
+func (l *loader) parseBrokerOverrides(settings []core.Pair) (o brokerOverrides) {
+	count := func(p core.Pair) int {
 		n, err := parseCount(p.Value)
-		if err != nil || n < 1 || n > MaxDirs || new(calc.Input).Set("partitions", p.Value) != nil {
-			l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
+		if err != nil || n < 1 || n > MaxDirs || new(core.Input).Set("partitions", p.Value) != nil {
+			l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
 			return 0
 		}
 		return n
@@ -79,10 +80,10 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 		case "racks":
 			o.racks = count(p)
 		case "disk":
-			if err := new(calc.Input).Set(p.Key, p.Value); err != nil {
+			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
 				l.reject("", err)
 			}
-			o.disk, _ = calc.ParseBytes(p.Value) // 0 for "unlimited"
+			o.disk, _ = units.ParseBytes(p.Value) // 0 for "unlimited"
 		case "log.dirs":
 			switch n, err := strconv.Atoi(strings.TrimSpace(p.Value)); {
 			case err != nil:
@@ -91,7 +92,7 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 				l.warnOfUnreadSizes(o.dirs)
 				o.counted = false
 			case n < 1 || n > MaxCountedDirs:
-				l.reject("", &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
+				l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
 					Hint: fmt.Sprintf("use a whole number from 1 to %d, or paths that are separated by commas", MaxCountedDirs)})
 			default:
 				o.dirs = CountedDirs(n)
@@ -105,15 +106,15 @@ func (l *loader) parseBrokerOverrides(settings []calc.Pair) (o brokerOverrides) 
 			var err error
 			l.hasPlacement = true
 			if l.balanced, err = parsePlacement(p.Value); err != nil {
-				l.reject("", calc.Problems(err)[0].At(p.Key, p.Value))
+				l.reject("", core.Problems(err)[0].At(p.Key, p.Value))
 			}
 		}
 	}
 	if o.volumes > 0 && o.dirs != nil && len(o.dirs) != o.volumes {
-		l.reject("", &calc.FieldError{Key: "volumes", Value: strconv.Itoa(o.volumes),
+		l.reject("", &units.FieldError{Key: "volumes", Value: strconv.Itoa(o.volumes),
 			Problem: fmt.Sprintf("differs from the %d paths of log.dirs", len(o.dirs)), Hint: "remove one of them"})
 	} else if o.volumes > 0 { // disk is then the size of each volume
-		o.disk = calc.Bytes(intmath.MulDiv(int64(o.disk), int64(o.volumes), 1))
+		o.disk = units.Bytes(intmath.MulDiv(int64(o.disk), int64(o.volumes), 1))
 	}
 	return o
 }
@@ -138,8 +139,8 @@ func CountedDir(i int) string {
 	return "/data/" + strconv.Itoa(i+1)
 }
 
-func (l *loader) parseLogDirs(p calc.Pair, at Place) []string {
-	dirs, err := placement.ParseLogDirs(cmp.Or(l.Version, calc.V4_3), &p.Value, nil, "")
+func (l *loader) parseLogDirs(p core.Pair, at Place) []string {
+	dirs, err := placement.ParseLogDirs(cmp.Or(l.Version, units.V4_3), &p.Value, nil, "")
 	if err != nil {
 		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Key, err), Setting: p.Key})
 	}
@@ -150,14 +151,14 @@ func (l *loader) parseLogDirs(p calc.Pair, at Place) []string {
 func (l *loader) configuredDirs() []string {
 	for _, key := range [...]string{"log.dirs", "log.dir"} {
 		if s := l.brokerSetting(key); s.Key != "" {
-			return l.parseLogDirs(calc.Pair{Key: key, Value: s.Value}, placeIn(s.Place))
+			return l.parseLogDirs(core.Pair{Key: key, Value: s.Value}, placeIn(s.Place))
 		}
 	}
 	return nil
 }
 
 // defineBrokers completes the brokers from the files and applies the user's overrides.
-func (l *loader) defineBrokers(settings []calc.Pair) {
+func (l *loader) defineBrokers(settings []core.Pair) {
 	d := l.Description
 	if d.partial {
 		return
@@ -253,7 +254,7 @@ func (l *loader) addRacks(racks int, described bool) {
 	d.racked = racks > 0 || d.Brokers[0].Racked
 	switch read := l.Inventory.Racks; {
 	case racks > len(d.Brokers):
-		l.reject("", &calc.FieldError{
+		l.reject("", &units.FieldError{
 			Key: "racks", Value: strconv.Itoa(racks), Problem: fmt.Sprintf("exceeds the number of brokers, %d", len(d.Brokers)), Hint: "use fewer racks or more brokers",
 		})
 		return
@@ -262,7 +263,7 @@ func (l *loader) addRacks(racks int, described bool) {
 		racks, d.racked = int(min(read.N, int64(len(d.Brokers)))), true
 		l.Use.Parts |= inventory.RackCounts
 	case l.zones != nil:
-		var assumed calc.Assumption
+		var assumed core.Assumption
 		racks, assumed = l.zones(len(d.Brokers))
 		d.assumed = append(d.assumed, assumed)
 	}
@@ -315,7 +316,7 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 		if inv.Racks != nil && racks == 0 {
 			racks = int(inv.Racks.N)
 		}
-		var assumed calc.Assumption
+		var assumed core.Assumption
 		count, assumed = AssumedBrokers(replication, racks, d.leastBrokers)
 		d.assumed, d.brokersAssumed = append(d.assumed, assumed), true
 	}
@@ -331,14 +332,14 @@ func (l *loader) addBrokers(o brokerOverrides, hasSettings bool) {
 
 // AssumedBrokers returns the number of brokers that every question assumes if none is specified. It is the smallest cluster
 // that the highest replication factor and the racks allow, so no larger one has a fuller disk. least is that of a service.
-func AssumedBrokers(replication, racks, least int) (int, calc.Assumption) {
+func AssumedBrokers(replication, racks, least int) (int, core.Assumption) {
 	count, why := min(max(replication, racks, least), MaxDirs), "No broker count was specified."
 	if count == replication {
 		why = "No broker count was specified, so each broker holds one replica of every partition."
 	} else if count == racks {
 		why = "No broker count was specified, so each rack has one."
 	}
-	return count, calc.Assumption{Key: "brokers", Value: strconv.Itoa(count), Why: why}
+	return count, core.Assumption{Key: "brokers", Value: strconv.Itoa(count), Why: why}
 }
 
 // LeastBrokers returns the lowest number of brokers to assume at a service, which may be "". Managed clusters span three zones.
@@ -361,7 +362,7 @@ func AssumeAtLeast(d *Description, brokers int) { d.leastBrokers = brokers }
 // brokers without log directories, or for all brokers if the user specifies them.
 func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
 	d, inv := l.Description, l.Inventory
-	capacity := map[int32]calc.Bytes{}
+	capacity := map[int32]units.Bytes{}
 	for _, load := range inv.Loads {
 		capacity[load.Broker] = load.Capacity
 	}
@@ -387,14 +388,14 @@ func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
 			b.Dirs = replace(b.Dirs, newDirs(paths, len(volumes)))
 		}
 		for k := range b.Dirs {
-			dir, size := &b.Dirs[k], capacity[b.ID]/calc.Bytes(len(b.Dirs))
+			dir, size := &b.Dirs[k], capacity[b.ID]/units.Bytes(len(b.Dirs))
 			switch {
 			case len(volumes) == len(b.Dirs):
 				size = volumes[k].Bytes
 			case len(volumes) > 0 && o.volumes > 0:
 				size = volumes[0].Bytes
 			case len(volumes) == 1: // the log directories share it
-				size = volumes[0].Bytes / calc.Bytes(len(b.Dirs))
+				size = volumes[0].Bytes / units.Bytes(len(b.Dirs))
 			}
 			dir.Size = cmp.Or(dir.Size, size)
 			allUsed = allUsed && size > 0 && dir.Size == size
@@ -410,12 +411,12 @@ func (l *loader) addVolumes(paths []string, o brokerOverrides, described bool) {
 
 // replaceDirs gives new log directories the total size of the old ones.
 func replaceDirs(old, dirs []placement.DirSpec) []placement.DirSpec {
-	var total calc.Bytes
+	var total units.Bytes
 	for _, d := range old {
 		total = intmath.Add(total, d.Size)
 	}
 	for i := range dirs {
-		dirs[i].Size = total / calc.Bytes(len(dirs))
+		dirs[i].Size = total / units.Bytes(len(dirs))
 		if k := slices.IndexFunc(old, func(d placement.DirSpec) bool { return d.Path == dirs[i].Path }); k >= 0 && len(old) == len(dirs) {
 			dirs[i].Size = old[k].Size
 		}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CordonKey is the broker setting that lists the log directories that accept no replica.
@@ -44,7 +44,7 @@ func (l *loader) addCordons() {
 	if slices.ContainsFunc(l.reassignment.removed, func(b placement.BrokerSpec) bool { return l.Inventory.Cordons[b.ID].Value != "" }) {
 		l.Use.BrokerKeys = append(l.Use.BrokerKeys, CordonKey) // a removed broker receives nothing
 	}
-	isOld := cmp.Or(l.Version, defaultVersion()) < calc.V4_3
+	isOld := cmp.Or(l.Version, defaultVersion()) < units.V4_3
 	for i := range l.Brokers {
 		b := &l.Brokers[i]
 		if isOld && l.Inventory.Cordons[b.ID].Level != inventory.DynamicBroker {

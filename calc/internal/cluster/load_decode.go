@@ -8,13 +8,14 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Format is the first field of a description.
@@ -186,16 +187,16 @@ func (d *decoder) field(key string) bool {
 	out := d.out
 	switch key {
 	case "kafka.version":
-		out.Version = quantity(d, calc.ParseVersion)
+		out.Version = quantity(d, units.ParseVersion)
 	case "horizon":
 		if d.Word("null") {
 			break
 		}
 		before := len(d.Noted)
-		if out.Horizon = quantity(d, calc.ParseMillis); out.Horizon == 0 && before == len(d.Noted) {
+		if out.Horizon = quantity(d, units.ParseMillis); out.Horizon == 0 && before == len(d.Noted) {
 			d.Note("must be greater than 0")
 		} else if before == len(d.Noted) {
-			var in calc.Input
+			var in core.Input
 			if err := in.Set("horizon", out.Horizon.Text()); err != nil {
 				d.Note("%v", err)
 				out.Horizon = 0 // told once
@@ -255,7 +256,7 @@ func (d *decoder) flag() bool {
 }
 
 // settings reads an object of Kafka's own keys, which lies under such a key of its own object.
-func (d *decoder) settings(under string) (pairs []calc.Pair) {
+func (d *decoder) settings(under string) (pairs []core.Pair) {
 	d.Object(func(key string) bool {
 		d.noteLine(under + key)
 		before := len(d.Noted)
@@ -263,7 +264,7 @@ func (d *decoder) settings(under string) (pairs []calc.Pair) {
 			return true // stored descriptions use 0 for an unknown number of keys
 		} else if before == len(d.Noted) {
 			d.checkSetting(key, value)
-			pairs = append(pairs, calc.Pair{Key: key, Value: value})
+			pairs = append(pairs, core.Pair{Key: key, Value: value})
 		}
 		return true
 	})
@@ -297,7 +298,7 @@ func (d *decoder) checkSetting(key, value string) {
 		d.Note("not allowed in settings; %s", hint)
 		return
 	}
-	var in calc.Input
+	var in core.Input
 	if err := in.Set(key, value); err != nil {
 		d.Note("%v", err)
 	}
@@ -309,7 +310,7 @@ func (d *decoder) brokers() {
 	count, racks := int64(1), []string(nil)
 	var dirs []string
 	var sizes []dirSize
-	var ofPaths []calc.Bytes
+	var ofPaths []units.Bytes
 	given := map[string]bool{}
 	before := len(d.Noted)
 	place, is := d.object(func(key string) bool {
@@ -394,7 +395,7 @@ func (d *decoder) checkSizes(at Place, dirs []string, sizes []dirSize) {
 }
 
 // specsOf is directories with their sizes.
-func specsOf(dirs []string, sizes []calc.Bytes) []placement.DirSpec {
+func specsOf(dirs []string, sizes []units.Bytes) []placement.DirSpec {
 	specs := make([]placement.DirSpec, len(dirs))
 	for i, path := range dirs {
 		specs[i].Path = path
@@ -409,7 +410,7 @@ func specsOf(dirs []string, sizes []calc.Bytes) []placement.DirSpec {
 }
 
 // logDirs reads directories as server.properties has them, or a list of paths. sizes is as in [CutDirSizes].
-func (d *decoder) logDirs() (paths []string, sizes []calc.Bytes) {
+func (d *decoder) logDirs() (paths []string, sizes []units.Bytes) {
 	text, before := "", len(d.Noted)
 	if d.Peek() == '[' {
 		var list []string
@@ -424,7 +425,7 @@ func (d *decoder) logDirs() (paths []string, sizes []calc.Bytes) {
 	text, sizes = CutDirSizes(text)
 	version := d.out.Version
 	if version == 0 {
-		version = calc.V4_3
+		version = units.V4_3
 	}
 	dirs, err := placement.ParseLogDirs(version, &text, nil, "")
 	if err != nil {
@@ -472,7 +473,7 @@ func (d *decoder) topic() Topic {
 			if !t.unset.produce {
 				d.Note("use only one of produce and topic.produce")
 			}
-			t.Produce, t.unset.produce = quantity(d, calc.ParseRate), false
+			t.Produce, t.unset.produce = quantity(d, units.ParseRate), false
 		case "skew":
 			t.Skew, t.hasSkew = d.skew(), true
 		case "weights":

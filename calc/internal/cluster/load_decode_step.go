@@ -7,10 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // stepKinds are the keys that say what happens.
@@ -24,11 +25,11 @@ type stepFields struct {
 	ids                    []int32
 	broker, number         int64
 	sizes                  []dirSize
-	settings               []calc.Pair
+	settings               []core.Pair
 	factor                 Traffic
 	stay, racked           bool
 	dirs                   []string
-	ofPaths                []calc.Bytes // the sizes in dirs
+	ofPaths                []units.Bytes // the sizes in dirs
 	created                Topic
 }
 
@@ -148,7 +149,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 	}
 	switch key {
 	case "at":
-		c.At = quantity(d, calc.ParseMillis)
+		c.At = quantity(d, units.ParseMillis)
 	case "topic", "delete", "move", "reassign":
 		f.topic = d.Text()
 	case "broker", "lose_broker", "add_broker":
@@ -165,7 +166,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 		f.ids = d.replicas()
 	case "throttle":
 		before := len(d.Noted)
-		c.Throttle = calc.ByteRate(quantity(d, calc.ParseRate).PerSecond())
+		c.Throttle = units.ByteRate(quantity(d, units.ParseRate).PerSecond())
 		if c.Throttle == 0 && before == len(d.Noted) && d.Err == nil {
 			d.Note("must be greater than 0; omit it for an unthrottled copy")
 		}

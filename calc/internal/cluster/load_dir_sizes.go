@@ -6,28 +6,29 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads log.dirs=/a:500GB,/b:2TB, which has the notation of [AddDirKey].
 
 // CutDirSizes returns a value of log.dirs without its sizes, and those in the order of the paths. A path without one has 0, and
 // sizes is nil if none has one. Any other text after a colon is part of the path, as in C:\kafka.
-func CutDirSizes(text string) (paths string, sizes []calc.Bytes) {
+func CutDirSizes(text string) (paths string, sizes []units.Bytes) {
 	var all []string
 	found := false
 	for item := range strings.SplitSeq(text, ",") {
 		if strings.TrimSpace(item) == "" {
 			continue
 		}
-		var size calc.Bytes
+		var size units.Bytes
 		if i := strings.LastIndexByte(item, ':'); i > 0 && strings.ContainsFunc(item[i:], unicode.IsLetter) {
-			if size, _ = calc.ParseBytes(item[i+1:]); size > 0 {
+			if size, _ = units.ParseBytes(item[i+1:]); size > 0 {
 				item, found = item[:i], true
 			}
 		}
@@ -40,7 +41,7 @@ func CutDirSizes(text string) (paths string, sizes []calc.Bytes) {
 }
 
 // withSizesOfPaths gives the last of some log directories the sizes of [CutDirSizes].
-func withSizesOfPaths(dirs []placement.DirSpec, sizes []calc.Bytes) []placement.DirSpec {
+func withSizesOfPaths(dirs []placement.DirSpec, sizes []units.Bytes) []placement.DirSpec {
 	for i, size := range sizes {
 		if k := len(dirs) - len(sizes) + i; k >= 0 && size > 0 {
 			dirs[k].Size = size
@@ -54,8 +55,8 @@ func (l *loader) warnOfUnreadSizes(paths []string) {
 	for _, path := range paths {
 		i := strings.LastIndexByte(path, ':')
 		if rest := strings.TrimSpace(path[i+1:]); i > 0 && rest != "" && unicode.IsDigit(rune(rest[0])) {
-			l.warn(inventory.Place{}, "log.dirs: %s is read as a path; write a size with its unit, as in %s:500GB", textfmt.Shown(path), calc.Printable(path[:i]))
-			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", calc.Printable(path[:i])), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
+			l.warn(inventory.Place{}, "log.dirs: %s is read as a path; write a size with its unit, as in %s:500GB", textfmt.Shown(path), core.Printable(path[:i]))
+			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", core.Printable(path[:i])), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
 		}
 	}
 }
@@ -98,8 +99,8 @@ func (l *loader) applyDirSizes(o brokerOverrides) {
 	if o.sizes == nil || len(o.sizes) != len(o.dirs) { // the paths are invalid
 		return
 	}
-	l.dirSizes = map[string]calc.Bytes{}
-	var sum calc.Bytes
+	l.dirSizes = map[string]units.Bytes{}
+	var sum units.Bytes
 	var open []string
 	for i, path := range o.dirs {
 		l.dirSizes[path], sum = o.sizes[i], intmath.Add(sum, o.sizes[i])
@@ -113,7 +114,7 @@ func (l *loader) applyDirSizes(o brokerOverrides) {
 		l.warn(inventory.Place{}, "disk is not used, because log.dirs has the size of each log directory; remove those sizes to use it")
 	case o.disk > sum && o.volumes == 0:
 		for _, path := range open {
-			l.dirSizes[path] = (o.disk - sum) / calc.Bytes(len(open))
+			l.dirSizes[path] = (o.disk - sum) / units.Bytes(len(open))
 		}
 	}
 	SizeTypedDirs(l.Description)

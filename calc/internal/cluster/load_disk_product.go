@@ -4,35 +4,35 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file remembers that a description has a product such as 4x1TB as the size of a log directory.
 
 // dirSize is such a size, or a plain one.
 type dirSize struct {
-	total calc.Bytes
+	total units.Bytes
 	disks int // 0 unless it is a product
 	text  string
 }
 
 func parseDirSize(text string) (dirSize, error) {
-	total, err := calc.ParseBytes(text)
+	total, err := units.ParseBytes(text)
 	disks, _ := notation.Disks(text)
 	return dirSize{total, disks, text}, err
 }
 
-func totals(sizes []dirSize) []calc.Bytes {
-	return convert(sizes, func(s dirSize) calc.Bytes { return s.total })
+func totals(sizes []dirSize) []units.Bytes {
+	return convert(sizes, func(s dirSize) units.Bytes { return s.total })
 }
 
 // perDir returns the sizes of some log directories, of which a description has one for all, or one for each.
 func perDir(sizes []dirSize, dirs int) []dirSize {
 	if len(sizes) == 1 && dirs > 0 && sizes[0].disks == dirs { // the number of disks applies once
-		return []dirSize{{total: sizes[0].total / calc.Bytes(dirs)}}
+		return []dirSize{{total: sizes[0].total / units.Bytes(dirs)}}
 	}
 	return sizes
 }
@@ -75,7 +75,7 @@ func (d *Description) separateDisks() {
 		for k, dir := range slices.Clone(b.Dirs) {
 			size := d.products[usage.DirID{Broker: b.ID, Path: dir.Path}]
 			for n := 1; n < size.disks; n++ {
-				b.Dirs[k].Size = size.total / calc.Bytes(size.disks)
+				b.Dirs[k].Size = size.total / units.Bytes(size.disks)
 				b.Dirs = append(b.Dirs, placement.DirSpec{Path: fmt.Sprintf("%s-%d", dir.Path, n), Size: b.Dirs[k].Size}) //text:no
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -75,7 +75,7 @@ func (f *Filed) merged(in Input, o Options) *Merged {
 	return f.result.clone()
 }
 
-func (f *Filed) holdsFor(settings []calc.Pair) bool {
+func (f *Filed) holdsFor(settings []core.Pair) bool {
 	for key, isTyped := range f.asked {
 		if names.HasKey(settings, key) != isTyped {
 			return false

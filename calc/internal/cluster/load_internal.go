@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -21,7 +21,7 @@ var internalConfigs = map[string]internalConfig{
 	"__consumer_offsets":   {"compact", "offsets.topic.segment.bytes"},
 	"__transaction_state":  {"compact", "transaction.state.log.segment.bytes"},
 	"__share_group_state":  {"delete", "share.coordinator.state.topic.segment.bytes"},
-	calc.MetadataTopicName: {"delete", ""},
+	core.MetadataTopicName: {"delete", ""},
 }
 
 // addInternalConfigs gives Kafka's own topics the configs that it creates them with, unless a file has their configs.
@@ -32,14 +32,14 @@ func (l *loader) addInternalConfigs() {
 		if !internal || t.declared || t.Place.Path != "" {
 			continue
 		}
-		t.declared, t.Settings = true, append(t.Settings, calc.Pair{Key: "cleanup.policy", Value: config.policy})
-		if t.Name == calc.MetadataTopicName {
-			t.Settings = append(t.Settings, calc.Pair{Key: "retention.ms", Value: cmp.Or(l.brokerSetting("rlmm.config.remote.log.metadata.topic.retention.ms").Value, "-1")})
+		t.declared, t.Settings = true, append(t.Settings, core.Pair{Key: "cleanup.policy", Value: config.policy})
+		if t.Name == core.MetadataTopicName {
+			t.Settings = append(t.Settings, core.Pair{Key: "retention.ms", Value: cmp.Or(l.brokerSetting("rlmm.config.remote.log.metadata.topic.retention.ms").Value, "-1")})
 		} else if config.policy == "delete" {
-			t.Settings = append(t.Settings, calc.Pair{Key: "retention.ms", Value: "-1"})
+			t.Settings = append(t.Settings, core.Pair{Key: "retention.ms", Value: "-1"})
 		}
 		if config.segmentKey != "" {
-			t.Settings = append(t.Settings, calc.Pair{Key: "segment.bytes", Value: cmp.Or(l.brokerSetting(config.segmentKey).Value, "100MiB")})
+			t.Settings = append(t.Settings, core.Pair{Key: "segment.bytes", Value: cmp.Or(l.brokerSetting(config.segmentKey).Value, "100MiB")})
 			l.Use.BrokerKeys = append(l.Use.BrokerKeys, config.segmentKey)
 		}
 	}
@@ -47,7 +47,7 @@ func (l *loader) addInternalConfigs() {
 
 // SharedWith returns those of the settings for all topics that apply to one. Kafka's own topics keep their configs and their
 // counts, because brokers and consumers depend on them. Only their names, and broker settings, change those.
-func SharedWith(topic string, settings []calc.Pair) []calc.Pair {
+func SharedWith(topic string, settings []core.Pair) []core.Pair {
 	if !IsCreatedByKafka(topic) {
 		return settings
 	}
@@ -55,7 +55,7 @@ func SharedWith(topic string, settings []calc.Pair) []calc.Pair {
 }
 
 // SharedWithNone returns a warning if a setting for all topics has no effect, because all of them are Kafka's own. Otherwise it returns "".
-func SharedWithNone(topics []string, settings []calc.Pair) string {
+func SharedWithNone(topics []string, settings []core.Pair) string {
 	i := slices.IndexFunc(settings, AltersTopic)
 	if i < 0 || len(topics) == 0 || slices.ContainsFunc(topics, func(name string) bool { return !IsCreatedByKafka(name) }) {
 		return ""
@@ -64,8 +64,8 @@ func SharedWithNone(topics []string, settings []calc.Pair) string {
 }
 
 // AltersTopic reports whether a setting is a topic config or a count, and not a broker's default or a workload.
-func AltersTopic(p calc.Pair) bool {
-	row, synonym, known := calc.SettingOf(p.Key)
+func AltersTopic(p core.Pair) bool {
+	row, synonym, known := core.SettingOf(p.Key)
 	return p.Key == "partitions" || p.Key == "replication.factor" || known && synonym == nil && !row.Own && !row.Broker
 }
 

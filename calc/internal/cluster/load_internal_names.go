@@ -8,7 +8,7 @@ import (
 
 	"github.com/agext/levenshtein"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // ResemblesInternal reports whether a name is that of one of Kafka's own topics, or may have been meant as one.
@@ -24,12 +24,12 @@ func MeantInternal(name string) string {
 	letters := lettersOf(name)
 	// A topic in place of the metadata topic would leave the real one with its safe default, so this match is the widest.
 	isShortened := strings.Contains(letters, "meta") && (strings.Contains(letters, "remote") || strings.HasPrefix(letters, "logmeta"))
-	meant, mostEdits := lettersOf(calc.MetadataTopicName), 4
+	meant, mostEdits := lettersOf(core.MetadataTopicName), 4
 	if len(letters) >= len(meant) { // a shorter name, such as catalog_metadata, is more likely another topic
 		mostEdits = 6
 	}
 	if isShortened || letters == "remotelog" || levenshtein.Distance(letters, meant, nil) <= mostEdits {
-		return calc.MetadataTopicName
+		return core.MetadataTopicName
 	}
 	for _, internal := range slices.Sorted(maps.Keys(internalConfigs)) {
 		if levenshtein.Distance(letters, lettersOf(internal), nil) <= 2 {

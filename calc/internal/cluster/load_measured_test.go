@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // merged returns the description of some settings, with a partition count that follows from the brokers.
@@ -26,7 +26,7 @@ func TestBurstsExplainASizeOnce(t *testing.T) {
 	size := SizeOf(&merged(t, topic+" topic.produce=0").Topics[0])
 	assert.LessOrEqual(t, size.Least, size.Bytes)
 	assert.NotEqual(t, measured.Smaller, size.Agreement)
-	assert.InEpsilon(t, float64(7*calc.Day), float64(SizeOf(&merged(t, topic).Topics[0]).SteadyAge()), 0.05)
+	assert.InEpsilon(t, float64(7*units.Day), float64(SizeOf(&merged(t, topic).Topics[0]).SteadyAge()), 0.05)
 }
 
 func TestSizeIsExplainedWithTheAssumedPartitions(t *testing.T) {
@@ -68,8 +68,8 @@ func TestUnknownThroughput(t *testing.T) {
 		d := decode(t, describe(topic, ""))
 		assert.Equal(t, unknown, Unknown(d, &d.Topics[0]), topic)
 	}
-	for size, unknown := range map[calc.Bytes]bool{calc.MiB: false, 100 * calc.GiB: true} {
-		listed := Topic{Name: "__canary", Present: []calc.Bytes{size}, unset: unsetFields{produce: true}}
+	for size, unknown := range map[units.Bytes]bool{units.MiB: false, 100 * units.GiB: true} {
+		listed := Topic{Name: "__canary", Present: []units.Bytes{size}, unset: unsetFields{produce: true}}
 		assert.Equal(t, unknown, Unknown(&Description{}, &listed), size)
 	}
 }

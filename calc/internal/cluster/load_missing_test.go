@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A topic from a file without its configs may keep 30 days of whatever is written to it.
@@ -37,7 +37,7 @@ func TestMissingRetentionHasABound(t *testing.T) {
 func TestBusiestRateFollowsSteps(t *testing.T) {
 	t.Parallel()
 	d := decode(t, describe(`{"name":"t","partitions":4,"produce":"1MB/s"}`, `,"steps":[{"at":"2d","traffic":5}]`))
-	rate, known := d.busiestRate(&d.Topics[0], calc.Day)
+	rate, known := d.busiestRate(&d.Topics[0], units.Day)
 	require.True(t, known)
 	assert.InEpsilon(t, 5e6*daySeconds, float64(rate), 0.01)
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
@@ -26,13 +26,13 @@ func NewTopics(d *Description) (names []string) {
 }
 
 // withOwnCount returns the names in settings such as NAME:partitions=12 that no topic has.
-func (l *loader) withOwnCount(settings []calc.Pair) (names []string) {
+func (l *loader) withOwnCount(settings []core.Pair) (names []string) {
 	seen := make(map[string]bool, len(l.Topics))
 	for i := range l.Topics {
 		seen[l.Topics[i].Name] = true
 	}
 	for _, p := range settings {
-		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !seen[name] && calc.CheckTopicName(name) == nil {
+		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !seen[name] && core.CheckTopicName(name) == nil {
 			names = append(names, name)
 			seen[name] = true
 		}
@@ -41,7 +41,7 @@ func (l *loader) withOwnCount(settings []calc.Pair) (names []string) {
 }
 
 // createdAfterDir returns the topics that are created after [Edits.AddDir].
-func (l *loader) createdAfterDir(settings []calc.Pair) []string {
+func (l *loader) createdAfterDir(settings []core.Pair) []string {
 	if l.Edits.AddDir == "" {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (l *loader) createdAfterDir(settings []calc.Pair) []string {
 }
 
 // typedNew returns the unknown names that have their own throughput and partition count. With less, a name is more likely a misspelling.
-func (l *loader) typedNew(settings []calc.Pair) []string {
+func (l *loader) typedNew(settings []core.Pair) []string {
 	topicNames := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
 		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !names.HasKey(settings, name+":topic.produce", name+":produce")
 	})
@@ -72,6 +72,6 @@ func (l *loader) addNewTopics(names []string) {
 }
 
 // forNewTopic returns the settings for all topics without those that describe existing data.
-func forNewTopic(shared []calc.Pair) []calc.Pair {
-	return slices.DeleteFunc(slices.Clone(shared), func(p calc.Pair) bool { return slices.Contains(SizeKeys, p.Key) })
+func forNewTopic(shared []core.Pair) []core.Pair {
+	return slices.DeleteFunc(slices.Clone(shared), func(p core.Pair) bool { return slices.Contains(SizeKeys, p.Key) })
 }

@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // This file says what the input leaves open about the size of a topic's partitions.
@@ -31,7 +31,7 @@ func MayHideRemote(d *Description, t *Topic) bool {
 		return false
 	}
 	isEnabled, _ := in.KafkaValue("remote.log.storage.system.enable")
-	if isEnabled != "true" && !slices.ContainsFunc(d.Topics, func(other Topic) bool { return other.Name == calc.MetadataTopicName }) {
+	if isEnabled != "true" && !slices.ContainsFunc(d.Topics, func(other Topic) bool { return other.Name == core.MetadataTopicName }) {
 		return false
 	}
 	if d.shown == nil {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Place is a location in an input file. The zero Place is no particular location.
@@ -75,7 +75,7 @@ const maxProblems = 100
 type Problems struct {
 	all    []error
 	seen   map[string]bool
-	causes map[*Problem]*calc.FieldError // of the problems with a setting of the user
+	causes map[*Problem]*units.FieldError // of the problems with a setting of the user
 }
 
 func (p *Problems) add(at Place, format string, args ...any) {

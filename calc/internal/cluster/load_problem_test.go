@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // texts is what is wrong, a line each.
@@ -149,7 +149,7 @@ func TestPassedOverLines(t *testing.T) {
 func TestSizes(t *testing.T) {
 	t.Parallel()
 	d := decode(t, `{"format":"partsize-cluster/1","brokers":[{"log.dirs":"/a,/b","size":["1TiB","2TiB"]}],"topics":[]}`)
-	assert.Equal(t, []placement.DirSpec{{Path: "/a", Size: calc.TiB}, {Path: "/b", Size: 2 * calc.TiB}}, d.Brokers[0].Dirs)
+	assert.Equal(t, []placement.DirSpec{{Path: "/a", Size: units.TiB}, {Path: "/b", Size: 2 * units.TiB}}, d.Brokers[0].Dirs)
 	_, err := Decode([]byte(`{"format":"partsize-cluster/1","brokers":[{"log.dirs":"/a,/b","size":[1,2,3]}]}`))
 	assert.ErrorContains(t, err, "brokers[0].size: 3 sizes for 2 log directories")
 }
@@ -217,7 +217,7 @@ func TestCreate(t *testing.T) {
 	old := `{"name":"t","partitions":6,"produce":"6MiB/s","settings":{"retention.ms":"1d"}}`
 	r := run(t, describe(old, `,"steps":[{"at":"5d","create":{"name":"n","count":2,"partitions":3,"produce":"3MiB/s","settings":{"retention.ms":"1d"}}}]`))
 	without := run(t, describe(old, ""))
-	first, last := int(5*calc.Day/r.Span), len(r.Cluster.High)-1
+	first, last := int(5*units.Day/r.Span), len(r.Cluster.High)-1
 	assert.Equal(t, without.Cluster.High[:first], r.Cluster.High[:first])
 	for _, d := range r.Dirs {
 		assert.Equal(t, 2, d.Replicas)

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // realCluster is what the files prove about a real cluster. Settings and assumptions never change it, so an export can rely on it.
@@ -27,7 +28,7 @@ type realCluster struct {
 	obstacles map[placement.Partition]permit.Obstacle // of the partitions that must not move
 	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
 	partial   bool                                    // the sizes are those of only some topics
-	version   calc.Version                            // as in [permit.Cluster]
+	version   units.Version                           // as in [permit.Cluster]
 	limit     int64                                   // the same
 
 	listedTopics  int  // as in [Rollout]
@@ -39,7 +40,7 @@ type realCluster struct {
 func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 
 // addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
-func (l *loader) addRealCluster(settings []calc.Pair) {
+func (l *loader) addRealCluster(settings []core.Pair) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
@@ -71,13 +72,13 @@ func (l *loader) addRealCluster(settings []calc.Pair) {
 }
 
 // ScannedVersion returns the version of the oldest broker in a scan, or 0 without one. The setting kafka.version can lower it.
-func ScannedVersion(inv *inventory.Inventory, settings []calc.Pair) calc.Version {
+func ScannedVersion(inv *inventory.Inventory, settings []core.Pair) units.Version {
 	c := Observed(inv)
 	if c == nil || inv.Version == nil || !slices.ContainsFunc(c.Brokers, func(b snapshot.Broker) bool { return b.VersionGuess != "" }) {
 		return 0
 	}
-	version, _ := calc.ParseVersion(inv.Version.Value) // 0 if it is invalid
-	if typed, err := calc.ParseVersion(valueOf(settings, "kafka.version")); err == nil {
+	version, _ := units.ParseVersion(inv.Version.Value) // 0 if it is invalid
+	if typed, err := units.ParseVersion(valueOf(settings, "kafka.version")); err == nil {
 		version = min(version, typed)
 	}
 	return version
@@ -212,7 +213,7 @@ func (l *loader) addObstacles() {
 }
 
 // presentAt returns what a partition stores today.
-func (t *Topic) presentAt(partition int) calc.Bytes {
+func (t *Topic) presentAt(partition int) units.Bytes {
 	if partition < len(t.Present) {
 		return t.Present[partition]
 	}

@@ -3,10 +3,10 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the replicas that fewer brokers or a higher replication factor need. Package balance places them.
@@ -130,13 +130,13 @@ func (r *reassignment) keep(t *Topic, kept [][]int32) {
 	r.Kept[t.Name] = kept
 	r.today[t.Name] = usage.Topic{Replication: longestList(t.Assignment), Assignment: t.Assignment, Dirs: t.Dirs}
 	if t.isStray() && slices.Contains(slices.Concat(kept...), usage.Copied) { // nothing copies it from its removed broker
-		t.Present = make([]calc.Bytes, len(t.Present))
+		t.Present = make([]units.Bytes, len(t.Present))
 	}
 }
 
 // planMeasured assigns the replicas of the reassignment by today's sizes.
 func (l *loader) planMeasured() {
-	w := &usage.Workload{Axis: usage.NewAxis(calc.Day, 1)}
+	w := &usage.Workload{Axis: usage.NewAxis(units.Day, 1)}
 	for _, t := range l.Topics {
 		topic := usage.Topic{Name: t.Name, Replication: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs}
 		for n := range t.Assignment {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestTheLargestPartitionsDecideAsAllDo(t *testing.T) {
@@ -16,7 +16,7 @@ func TestTheLargestPartitionsDecideAsAllDo(t *testing.T) {
 	for range 40 {
 		topic := fmt.Sprintf(`{"name":"t","partitions":%d,"produce":"%dMiB/s","skew":"zipf","settings":{"segment.bytes":"%dMiB","produce.growth":"1%%"}}`,
 			2+random.IntN(12), 1<<random.IntN(11), 1<<random.IntN(8))
-		d, horizon := decode(t, describe(topic, "")), calc.Millis(30<<random.IntN(6))*calc.Day
+		d, horizon := decode(t, describe(topic, "")), units.Millis(30<<random.IntN(6))*units.Day
 		all := d.topicsRunner()
 		all.d.Horizon = horizon
 		all.prepare()

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // With growth, the two sides of a change can be compared only at the same time.
@@ -21,14 +21,14 @@ func TestAlignGivesBothSidesTheLongerHorizon(t *testing.T) {
 	}
 	const growth = "produce.growth=5%/month"
 	longer := merge(growth).Horizon
-	require.Greater(t, longer, max(merge("").Horizon, 60*calc.Day))
-	for sides, want := range map[[2]string][2]calc.Millis{
+	require.Greater(t, longer, max(merge("").Horizon, 60*units.Day))
+	for sides, want := range map[[2]string][2]units.Millis{
 		{"", growth}:            {longer, longer},
 		{growth, ""}:            {longer, longer},
-		{"horizon=10d", growth}: {10 * calc.Day, longer},
+		{"horizon=10d", growth}: {10 * units.Day, longer},
 	} {
 		before, after := merge(sides[0]), merge(sides[1])
 		Align(before, after)
-		assert.Equal(t, want, [2]calc.Millis{before.Horizon, after.Horizon}, sides)
+		assert.Equal(t, want, [2]units.Millis{before.Horizon, after.Horizon}, sides)
 	}
 }

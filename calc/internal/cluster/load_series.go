@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // SeriesScopeFlag is the key of problems and assumptions about what a series measures.
@@ -20,7 +21,7 @@ func (l *loader) addSeries() {
 	if l.Series != nil {
 		all = append(slices.Clone(all), *l.Series)
 	}
-	scope := calc.FieldError{Key: SeriesScopeFlag, Value: l.SeriesScope}
+	scope := units.FieldError{Key: SeriesScopeFlag, Value: l.SeriesScope}
 	t := l.seriesTopic()
 	switch {
 	case l.SeriesScope != "" && l.SeriesScope != "partition" && l.SeriesScope != "topic":
@@ -29,10 +30,10 @@ func (l *loader) addSeries() {
 		return
 	case len(all) > 1:
 		l.Use.Parts |= inventory.TrafficSeries
-		l.reject("", &calc.FieldError{Key: "--series", Value: all[1].File, Problem: "only one throughput series can be simulated", Hint: "remove this file or " + all[0].File})
+		l.reject("", &units.FieldError{Key: "--series", Value: all[1].File, Problem: "only one throughput series can be simulated", Hint: "remove this file or " + all[0].File})
 		return
 	case t == nil && l.Series != nil:
-		l.reject("", &calc.FieldError{Key: "--series", Value: l.Series.File, Problem: "describes one topic, which must be the only one without a throughput",
+		l.reject("", &units.FieldError{Key: "--series", Value: l.Series.File, Problem: "describes one topic, which must be the only one without a throughput",
 			Hint: "set NAME:topic.produce for the others"})
 		return
 	case t == nil:
@@ -42,10 +43,10 @@ func (l *loader) addSeries() {
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
 		if _, measured := t.origins["produce"]; measured && !names.HasKey(l.Use.Overrides, "topic.produce") && !names.HasKey(l.Use.Overrides, "produce") {
-			t.Produce, t.unset.produce = calc.Rate{}, true
+			t.Produce, t.unset.produce = units.Rate{}, true
 		}
 		l.series = continuationOf(all[0].Series)
-		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "produce.series", Value: continued(all[0].Series, l.series)})
+		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: continued(all[0].Series, l.series)})
 	}
 	series, given := lastValue(t.Settings, "produce.series")
 	switch {
@@ -70,11 +71,11 @@ func (l *loader) omitEarlyTraffic() {
 		if !creates || c.At == 0 {
 			continue
 		}
-		backlog, _ := calc.ParseBytes(valueOf(create.Topic.Settings, "backlog")) // 0 without one
-		changes := calc.Never
+		backlog, _ := units.ParseBytes(valueOf(create.Topic.Settings, "backlog")) // 0 without one
+		changes := units.Never
 		if points := seriesEntries(valueOf(create.Topic.Settings, "produce.series")); len(points) > 1 {
 			at, _, _ := strings.Cut(strings.TrimSpace(points[1]), ":")
-			changes, _ = calc.ParseMillis(at)
+			changes, _ = units.ParseMillis(at)
 		}
 		if backlog > 0 || changes < c.At {
 			l.omit(fmt.Sprintf("the traffic of %s before its creation", TopicList([]string{create.Topic.Name})),
@@ -106,18 +107,18 @@ func (t *Topic) shareSeries() {
 	if t.wholeSeries == "" || !names.HasKey(t.Settings, "produce.series") { // a question may have replaced it
 		return
 	}
-	share := calc.Pair{Key: "produce.series", Value: t.wholeSeries}
+	share := core.Pair{Key: "produce.series", Value: t.wholeSeries}
 	if t.Partitions > 1 {
 		share.Value = scaleSeries(t.wholeSeries, 1, int64(t.Partitions))
 	}
-	t.Settings = append(slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { return p.Key == share.Key }), share)
+	t.Settings = append(slices.DeleteFunc(slices.Clone(t.Settings), func(p core.Pair) bool { return p.Key == share.Key }), share)
 }
 
 // highestRate returns the highest throughput in a value of produce.series.
-func highestRate(series string) (highest calc.Rate) {
+func highestRate(series string) (highest units.Rate) {
 	for _, point := range seriesEntries(series) {
 		_, value, _ := strings.Cut(point, ":")
-		if rate, err := calc.ParseRate(value); err == nil && (highest.Zero() || rate.Above(highest)) {
+		if rate, err := units.ParseRate(value); err == nil && (highest.Zero() || rate.Above(highest)) {
 			highest = rate
 		}
 	}

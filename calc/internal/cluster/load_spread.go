@@ -8,10 +8,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file chooses a partition count where none is specified.
@@ -160,7 +162,7 @@ func (d *Description) automaticCount(t *Topic, dirs int) int {
 	retention, sizeLimit := log.LocalRetention()
 	segments := int64(math.MaxInt32)
 	if retention >= 0 && log.Delete {
-		stored := intmath.MulDivUp(daily, int64(retention), int64(calc.Day))
+		stored := intmath.MulDivUp(daily, int64(retention), int64(units.Day))
 		segments = min(segments, intmath.MulDivUp(stored, 1, max(int64(log.SegmentBytes), 1)))
 	}
 	count := dirs
@@ -185,11 +187,11 @@ func (d *Description) automaticCount(t *Topic, dirs int) int {
 
 // uploaders returns the number of partitions that can upload twice what a topic receives.
 func (d *Description) uploaders(t *Topic, daily int64) int {
-	upload, err := calc.ParseRate(d.TopicInput(t).Get("remote.upload.rate"))
+	upload, err := units.ParseRate(d.TopicInput(t).Get("remote.upload.rate"))
 	if err != nil || upload.PerSecond() <= 0 {
 		return 1
 	}
-	perDay := intmath.Mul(upload.PerSecond(), int64(calc.Day/calc.Second))
+	perDay := intmath.Mul(upload.PerSecond(), int64(units.Day/units.Second))
 	return int(min(intmath.MulDivUp(daily, 2, perDay), MaxDirs))
 }
 
@@ -203,7 +205,7 @@ func (d *Description) dailyBytes(t *Topic) int64 {
 		return 0
 	}
 	amount, per := rate.Ratio()
-	daily := intmath.MulDivUp(amount, int64(calc.Day), int64(per))
+	daily := intmath.MulDivUp(amount, int64(units.Day), int64(per))
 	if rate.Records() {
 		whole := *t
 		whole.Partitions = 1 // so that an earlier assumption does not change the size of its batches
@@ -213,7 +215,7 @@ func (d *Description) dailyBytes(t *Topic) int64 {
 }
 
 // IsCountAssumption reports whether an assumption is about omitted partition counts.
-func IsCountAssumption(a calc.Assumption) bool { return a.Key == "partitions" }
+func IsCountAssumption(a core.Assumption) bool { return a.Key == "partitions" }
 
 // assumeCounts lists the chosen counts among the assumptions, with the highest as the value. The simulation lists a count of one.
 func (d *Description) assumeCounts() {
@@ -240,7 +242,7 @@ func (d *Description) assumeCounts() {
 }
 
 // CountAssumptions returns the assumption about the chosen partition counts, if one of them is above one.
-func CountAssumptions(d *Description) []calc.Assumption {
+func CountAssumptions(d *Description) []core.Assumption {
 	if i := slices.IndexFunc(d.assumed, IsCountAssumption); i >= 0 {
 		return d.assumed[i : i+1 : i+1]
 	}
@@ -248,7 +250,7 @@ func CountAssumptions(d *Description) []calc.Assumption {
 }
 
 // withinSegmentLimit returns the number of partitions with which a topic can be simulated for its whole retention time, if some count is too low.
-func (d *Description) withinSegmentLimit(log calc.LogConfig, daily int64, count int) int {
+func (d *Description) withinSegmentLimit(log sim.LogConfig, daily int64, count int) int {
 	kept := log.RetentionMs
 	if kept < 0 || kept > usage.LongestFill {
 		kept = 0
@@ -259,11 +261,11 @@ func (d *Description) withinSegmentLimit(log calc.LogConfig, daily int64, count 
 	if log.Compact || log.RetentionBytes >= 0 { // a size limit is per partition, so more partitions would store more
 		return count
 	}
-	written := intmath.MulDivUp(daily, int64(kept+kept/10), int64(calc.Day)) // the horizon has that margin
+	written := intmath.MulDivUp(daily, int64(kept+kept/10), int64(units.Day)) // the horizon has that margin
 	segments := written / max(int64(log.SegmentBytes), 1)
-	if segments/int64(count) < calc.MaxSegments/20*19 { // batches do not fill a segment to the byte
+	if segments/int64(count) < core.MaxSegments/20*19 { // batches do not fill a segment to the byte
 		return count
 	}
-	const quickSegments = calc.MaxSegments / 4
+	const quickSegments = core.MaxSegments / 4
 	return int(min(segments/quickSegments+1, MaxDirs))
 }

@@ -12,16 +12,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func pairs(settings string) (all []calc.Pair) {
+func pairs(settings string) (all []core.Pair) {
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		all = append(all, calc.Pair{Key: key, Value: value})
+		all = append(all, core.Pair{Key: key, Value: value})
 	}
 	return all
 }
@@ -46,7 +47,7 @@ func peak(r *Result) float64 {
 }
 
 func assumedKeys(r *Result) string {
-	return strings.Join(convert(r.Assumed, func(a calc.Assumption) string { return a.Key }), " ")
+	return strings.Join(convert(r.Assumed, func(a core.Assumption) string { return a.Key }), " ")
 }
 
 const daySeconds = 86_400.0
@@ -123,7 +124,7 @@ func TestAutomaticHorizon(t *testing.T) {
 		return run(t, strings.Replace(strings.Replace(describe(topics, more), `"horizon":"10d",`, "", 1), "100GiB", "10TB", 1))
 	}
 	const week = `{"name":"w","produce":"1MB/s"}`
-	assert.Equal(t, 30*calc.Day, open(week, "").Horizon)
+	assert.Equal(t, 30*units.Day, open(week, "").Horizon)
 
 	year := open(week+`,{"name":"y","produce":"100kB/s","settings":{"retention.ms":"365d"}}`, "")
 	assert.InEpsilon(t, 1e6*7*daySeconds+1e5*365*daySeconds, peak(year), 0.01)
@@ -137,7 +138,7 @@ func TestAutomaticHorizon(t *testing.T) {
 	forever := open(`{"name":"f","produce":"1MB/s","settings":{"retention.ms":-1}}`, "")
 	assert.True(t, forever.Full(), "10 TB are full after 116 days")
 	short := run(t, strings.Replace(describe(`{"name":"y","produce":"1kB/s","settings":{"retention.ms":"365d"}}`, ""), "10d", "20d", 1))
-	assert.Equal(t, 20*calc.Day, short.Horizon)
+	assert.Equal(t, 20*units.Day, short.Horizon)
 	assert.Contains(t, short.Sentence(), "still growing")
 }
 
@@ -146,7 +147,7 @@ func TestRatesInRecords(t *testing.T) {
 	r := run(t, describe(`{"name":"t","partitions":4,"produce":"400/s","skew":"zipf","settings":{"record.value":100,"batch.records":1,"retention.ms":-1}}`,
 		`,"steps":[{"at":"5d","traffic":2}]`))
 	assert.InEpsilon(t, 400*170*15*daySeconds, peak(r), 0.01, "a batch of one record has 170 bytes")
-	var rate calc.ByteRate
+	var rate units.ByteRate
 	for _, d := range r.Dirs {
 		rate += d.Rate()
 	}
@@ -211,7 +212,7 @@ func TestSuggestedMovesHelp(t *testing.T) {
 		require.NoError(t, err)
 		r, err := Run(d, nil)
 		require.NoError(t, err)
-		peakOf := func(r *Result, path string) (peak, size calc.Bytes) {
+		peakOf := func(r *Result, path string) (peak, size units.Bytes) {
 			dir := r.Dirs[slices.IndexFunc(r.Dirs, func(d Dir) bool { return d.Path == path })]
 			return slices.Max(dir.High[r.MovesAt/r.Span+1:]), dir.Size
 		}
@@ -243,7 +244,7 @@ func TestMovesUseANewDirectory(t *testing.T) {
 	}
 	assert.Equal(t, map[int32]int{1: 6, 2: 4}, count, "in proportion to the sizes")
 	assert.EqualValues(t, 2, r.Moves[0].Broker, "the fullest directory first")
-	assert.Equal(t, 9*calc.Day, r.MovesAt)
+	assert.Equal(t, 9*units.Day, r.MovesAt)
 }
 
 func TestMinorMovesComeLast(t *testing.T) {
@@ -340,7 +341,7 @@ func FuzzLoad(f *testing.F) {
 			require.NotEmpty(t, ProblemsOf(err))
 			return
 		}
-		d.Horizon = calc.Hour
+		d.Horizon = units.Hour
 		if r, err := Run(d, func(done, all int) bool { return all < 100 }); err == nil {
 			require.NotContains(t, string(r.Text()), "\x1b")
 		}
@@ -350,7 +351,7 @@ func FuzzLoad(f *testing.F) {
 func TestSizesWithoutBrokers(t *testing.T) {
 	t.Parallel()
 	size := func(file, dir string, partition int32) inventory.Size {
-		return inventory.Size{Dir: dir, Topic: "t", Partition: partition, Bytes: calc.GiB, Place: inventory.Place{File: file}}
+		return inventory.Size{Dir: dir, Topic: "t", Partition: partition, Bytes: units.GiB, Place: inventory.Place{File: file}}
 	}
 	for _, c := range []struct {
 		name, settings string

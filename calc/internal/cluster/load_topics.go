@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -49,12 +49,12 @@ func (l *loader) addInventory() {
 		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
 			isSettled := l.isTyped("topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
-			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(calc.Day/calc.Second) {
+			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(units.Day/units.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
 			continue
 		}
-		t.Produce, t.unset.produce = calc.RateOf(calc.Bytes(r.BytesPerSecond), calc.Second), false
+		t.Produce, t.unset.produce = units.RateOf(units.Bytes(r.BytesPerSecond), units.Second), false
 		t.origins.set("produce", placeIn(r.Place))
 	}
 	l.addSizes()
@@ -76,7 +76,7 @@ func (l *loader) weighTotalRate() {
 	if measured == 0 || names.HasKey(l.Use.Overrides, "topic.produce") {
 		return
 	}
-	var longest calc.Millis
+	var longest units.Millis
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		if !IsUserTopic(t) {
@@ -85,7 +85,7 @@ func (l *loader) weighTotalRate() {
 		if t.Produce.Zero() && (!t.HasThroughput() || names.HasKey(t.Settings, "produce.series")) {
 			return // it may receive the rest
 		}
-		planned = intmath.Add(planned, intmath.MulDiv(l.dailyBytes(t), int64(max(t.Count, 1)), int64(calc.Day/calc.Second)))
+		planned = intmath.Add(planned, intmath.MulDiv(l.dailyBytes(t), int64(max(t.Count, 1)), int64(units.Day/units.Second)))
 		kept, _ := LogOf(l.Description, t).LocalRetention()
 		if kept < 0 {
 			kept = PlannedTime
@@ -94,28 +94,28 @@ func (l *loader) weighTotalRate() {
 	}
 	if rest := measured - planned; rest > planned/10 {
 		missing := "the topics of the measured throughput, which exceeds that of the plan"
-		l.omit(missing, gap.Advise("the throughput by topic"), calc.Bytes(intmath.MulDiv(rest, int64(longest), int64(calc.Second))))
+		l.omit(missing, gap.Advise("the throughput by topic"), units.Bytes(intmath.MulDiv(rest, int64(longest), int64(units.Second))))
 	}
 }
 
 func (l *loader) addBrokerSettings() {
 	d := l.Description
-	var settings []calc.Pair
+	var settings []core.Pair
 	for _, s := range l.Inventory.Settings(nil) {
-		row, _, _ := calc.SettingOf(s.Key)
+		row, _, _ := core.SettingOf(s.Key)
 		own, isDescribed := sameSetting(d.Settings, s.Key)
 		switch {
 		case s.Key == "kafka.version":
-			if v, err := calc.ParseVersion(s.Value); d.Version == 0 && err == nil {
+			if v, err := units.ParseVersion(s.Value); d.Version == 0 && err == nil {
 				d.Version = v
 			} else if v != d.Version {
 				l.warn(s.Place, "kafka.version=%s is not used, because the description sets it", s.Value)
 			}
 		case isDescribed:
 			l.warn(s.Place, "%s=%s is not used, because the description sets %s", s.Key, s.Value, row.Key)
-			l.disagree("", own, calc.Pair{Key: s.Key, Value: s.Value})
+			l.disagree("", own, core.Pair{Key: s.Key, Value: s.Value})
 		default:
-			settings = append(settings, calc.Pair{Key: s.Key, Value: s.Value})
+			settings = append(settings, core.Pair{Key: s.Key, Value: s.Value})
 			d.origins.set(s.Key, placeIn(s.Place))
 		}
 	}
@@ -123,22 +123,22 @@ func (l *loader) addBrokerSettings() {
 }
 
 // sameSetting finds a key or one of its synonyms among some settings. The topic's key comes first.
-func sameSetting(settings []calc.Pair, key string) (calc.Pair, bool) {
-	row, _, _ := calc.SettingOf(key)
+func sameSetting(settings []core.Pair, key string) (core.Pair, bool) {
+	row, _, _ := core.SettingOf(key)
 	keys := []string{row.Key}
 	for _, synonym := range row.Inherits {
 		keys = append(keys, synonym.Key)
 	}
 	for _, key := range append(keys, key) {
 		if value, given := lastValue(settings, key); given {
-			return calc.Pair{Key: key, Value: value}, true
+			return core.Pair{Key: key, Value: value}, true
 		}
 	}
-	return calc.Pair{}, false
+	return core.Pair{}, false
 }
 
 // addTopic merges one topic of the files into t. described are the description's settings for all topics.
-func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair) {
+func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []core.Pair) {
 	if t.Place.File == "" {
 		t.Place = placeIn(read.Place)
 	}
@@ -178,11 +178,11 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []calc.Pair
 		case s.Key == "skew":
 			_ = t.Set(s.Key, s.Value) // the reader has validated it
 		default:
-			t.Settings = append(t.Settings, calc.Pair{Key: s.Key, Value: s.Value})
+			t.Settings = append(t.Settings, core.Pair{Key: s.Key, Value: s.Value})
 		}
 		if set && old != s.Value {
 			l.warn(s.Place, "topic %s: %s=%s overrides the value %s in the description", t.Name, s.Key, s.Value, old)
-			l.disagree(t.Name, calc.Pair{Key: s.Key, Value: old}, calc.Pair{Key: s.Key, Value: s.Value})
+			l.disagree(t.Name, core.Pair{Key: s.Key, Value: old}, core.Pair{Key: s.Key, Value: s.Value})
 		}
 		t.origins.set(s.Key, placeIn(s.Place))
 	}
@@ -285,8 +285,8 @@ type listedDir struct {
 	path   string
 }
 
-func listedBytes(sizes []inventory.Size) map[listedDir]calc.Bytes {
-	listed := map[listedDir]calc.Bytes{}
+func listedBytes(sizes []inventory.Size) map[listedDir]units.Bytes {
+	listed := map[listedDir]units.Bytes{}
 	for _, s := range sizes {
 		if s.Broker != nil {
 			listed[listedDir{*s.Broker, s.Dir}] += s.Bytes
@@ -309,7 +309,7 @@ func (l *loader) warnMissingSizes() {
 }
 
 // addTopics adds the named topics. Settings without any topic define a single one.
-func (l *loader) addTopics(topicNames []string, settings []calc.Pair) {
+func (l *loader) addTopics(topicNames []string, settings []core.Pair) {
 	d := l.Description
 	definesTopic := names.HasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
 	if l.createdAfterDir(settings) == nil { // otherwise these are only their defaults
@@ -322,7 +322,7 @@ func (l *loader) addTopics(topicNames []string, settings []calc.Pair) {
 	}
 	known, named := d.numbers(), map[string]bool{}
 	for _, name := range topicNames {
-		if err := calc.CheckTopicName(name); err != nil {
+		if err := core.CheckTopicName(name); err != nil {
 			l.problems.put(&Problem{Text: fmt.Sprintf("topic %v", err), Setting: "topic.name", Topic: name})
 		} else if named[name] {
 			l.problems.put(&Problem{Text: fmt.Sprintf("duplicate topic %q", name), Setting: "topic.name", Topic: name})
@@ -343,7 +343,7 @@ func (l *loader) addTopics(topicNames []string, settings []calc.Pair) {
 }
 
 // override applies the user's settings: first those for all topics, then those for one.
-func (l *loader) override(settings []calc.Pair) {
+func (l *loader) override(settings []core.Pair) {
 	d := l.Description
 	shared, own := l.sortByScope(settings)
 	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
@@ -380,21 +380,21 @@ func (l *loader) override(settings []calc.Pair) {
 }
 
 // sortByScope returns the settings for all topics, and those for one by its name. It applies those of the cluster, and rejects invalid ones.
-func (l *loader) sortByScope(settings []calc.Pair) (shared []calc.Pair, own map[string][]calc.Pair) {
+func (l *loader) sortByScope(settings []core.Pair) (shared []core.Pair, own map[string][]core.Pair) {
 	d := l.Description
-	shared, own = make([]calc.Pair, 0, len(settings)), map[string][]calc.Pair{}
+	shared, own = make([]core.Pair, 0, len(settings)), map[string][]core.Pair{}
 	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
 		name, key, scoped := names.CutTopic(p.Key)
 		switch {
 		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
-			l.reject(name, &calc.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
+			l.reject(name, &units.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
 		case scoped && key == "topic.name" && p.Value == name && l.Select == nil: // it would keep equal topics from sharing a simulation
 		case scoped:
-			own[name] = append(own[name], calc.Pair{Key: key, Value: p.Value})
+			own[name] = append(own[name], core.Pair{Key: key, Value: p.Value})
 		case IsBrokerKey(p.Key) || p.Key == "topic.name" && l.Select == nil:
 		default:
-			if err := new(calc.Input).Set(p.Key, p.Value); err != nil {
+			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
 				l.reject("", err)
 			} else if l.Select != nil && l.OfTopic(p.Key) {
 				name := d.Topics[l.Selected].Name
@@ -409,7 +409,7 @@ func (l *loader) sortByScope(settings []calc.Pair) (shared []calc.Pair, own map[
 }
 
 // warnOfSharedAmounts warns of a throughput or a size that applies to each topic, and may be meant as their total.
-func (l *loader) warnOfSharedAmounts(shared []calc.Pair, hasFiles bool) {
+func (l *loader) warnOfSharedAmounts(shared []core.Pair, hasFiles bool) {
 	d := l.Description
 	if len(d.Topics) > 1 && names.HasKey(shared, "topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
@@ -422,15 +422,15 @@ func (l *loader) warnOfSharedAmounts(shared []calc.Pair, hasFiles bool) {
 }
 
 // checkTopicNames rejects the settings for a topic that is not among topicNames.
-func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string) {
+func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string) {
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		switch {
 		case slices.Contains(topicNames, name) || l.incomplete:
-		case name == calc.MetadataTopicName:
+		case name == core.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		case slices.ContainsFunc(own[name], hasUnknownKey): // with the right key, the settings may add the topic
 			p := own[name][slices.IndexFunc(own[name], hasUnknownKey)]
-			l.reject(name, new(calc.Input).Set(p.Key, p.Value))
+			l.reject(name, new(core.Input).Set(p.Key, p.Value))
 		default:
 			known := topicNames
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
@@ -441,16 +441,16 @@ func (l *loader) checkTopicNames(own map[string][]calc.Pair, topicNames []string
 	}
 }
 
-func hasUnknownKey(p calc.Pair) bool {
-	return slices.ContainsFunc(calc.Problems(new(calc.Input).Set(p.Key, p.Value)), func(e *calc.FieldError) bool { return e.Problem == calc.ProblemUnknownSetting })
+func hasUnknownKey(p core.Pair) bool {
+	return slices.ContainsFunc(core.Problems(new(core.Input).Set(p.Key, p.Value)), func(e *units.FieldError) bool { return e.Problem == core.ProblemUnknownSetting })
 }
 
 // overrideOwn applies the settings for one topic, after those for all.
-func (l *loader) overrideOwn(t *Topic, settings []calc.Pair) {
+func (l *loader) overrideOwn(t *Topic, settings []core.Pair) {
 	l.overrideTopic(t, settings, t.Name)
 	// produce is per partition, so it depends on the final partition count.
 	if value, ok := lastValue(t.Settings, "produce"); ok {
-		t.Settings = slices.DeleteFunc(t.Settings, func(p calc.Pair) bool { return p.Key == "produce" })
+		t.Settings = slices.DeleteFunc(t.Settings, func(p core.Pair) bool { return p.Key == "produce" })
 		l.inheritCountsOf(t)
 		l.setPartitionRate(t, value)
 	}
@@ -480,26 +480,26 @@ func unknownTopicHint(name string, known []string, hasRate bool) string {
 
 // checkMetadataLimits validates the settings of the metadata topic if no file describes it. The topic is then not simulated, but
 // every question checks its retention, and must accept the fix for it.
-func (l *loader) checkMetadataLimits(settings []calc.Pair) {
+func (l *loader) checkMetadataLimits(settings []core.Pair) {
 	for _, p := range settings {
-		err := new(calc.Input).Set(p.Key, p.Value)
+		err := new(core.Input).Set(p.Key, p.Value)
 		if err == nil && p.Key != "retention.ms" && p.Key != "retention.bytes" {
-			err = &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "needs a file that describes this topic",
+			err = &units.FieldError{Key: p.Key, Value: p.Value, Problem: "needs a file that describes this topic",
 				Hint: "add the output of kafka-topics.sh --describe"}
 		}
 		if err != nil {
-			l.problems.put(&Problem{Text: fmt.Sprintf("topic %q: %v", calc.MetadataTopicName, err), Topic: calc.MetadataTopicName})
+			l.problems.put(&Problem{Text: fmt.Sprintf("topic %q: %v", core.MetadataTopicName, err), Topic: core.MetadataTopicName})
 		}
 	}
 }
 
 // setClusterKey applies a valid setting if it belongs to the cluster and not to a topic.
-func (d *Description) setClusterKey(p calc.Pair) bool {
+func (d *Description) setClusterKey(p core.Pair) bool {
 	switch p.Key {
 	case "horizon":
-		d.Horizon, _ = calc.ParseMillis(p.Value)
+		d.Horizon, _ = units.ParseMillis(p.Value)
 	case "kafka.version":
-		d.Version, _ = calc.ParseVersion(p.Value)
+		d.Version, _ = units.ParseVersion(p.Value)
 	case "seed":
 		seed, _ := parseCount(p.Value)
 		d.Seed, d.pinned = int64(seed), true
@@ -510,9 +510,9 @@ func (d *Description) setClusterKey(p calc.Pair) bool {
 }
 
 // overrideTopic applies settings to a topic. scope is the topic's name if they are for it alone.
-func (l *loader) overrideTopic(t *Topic, settings []calc.Pair, scope string) {
+func (l *loader) overrideTopic(t *Topic, settings []core.Pair, scope string) {
 	if value, ok := lastValue(settings, "produce"); ok && names.HasKey(settings, "topic.produce") {
-		l.reject(scope, &calc.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
+		l.reject(scope, &units.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
 	}
 	for _, p := range settings {
 		if err := t.Set(p.Key, p.Value); err != nil {
@@ -522,39 +522,39 @@ func (l *loader) overrideTopic(t *Topic, settings []calc.Pair, scope string) {
 }
 
 func (l *loader) setPartitionRate(t *Topic, value string) {
-	rate, _ := calc.ParseRate(value)
+	rate, _ := units.ParseRate(value)
 	total, ok := scale(rate, int64(t.Partitions), 1)
 	if !ok {
-		l.reject(t.Name, &calc.FieldError{Key: "produce", Value: value, Problem: "is out of range", Hint: "use a lower rate"})
+		l.reject(t.Name, &units.FieldError{Key: "produce", Value: value, Problem: "is out of range", Hint: "use a lower rate"})
 	}
 	t.Produce, t.unset.produce, t.perPartition = total, false, true
 }
 
 // reject reports an invalid setting of the user.
 func (l *loader) reject(topic string, err error) {
-	for _, p := range calc.Problems(err) {
+	for _, p := range core.Problems(err) {
 		text := p.Error()
 		if topic != "" {
 			text = fmt.Sprintf("topic %q: %s", topic, text)
 		}
 		problem := &Problem{Text: text, Setting: p.Key, Topic: topic}
 		if l.problems.put(problem); l.problems.causes == nil {
-			l.problems.causes = map[*Problem]*calc.FieldError{}
+			l.problems.causes = map[*Problem]*units.FieldError{}
 		}
 		l.problems.causes[problem] = p
 	}
 	l.incomplete = true
 }
 
-// Set overrides one setting of the topic. It accepts the keys of [calc.Input.Set]; partitions,
+// Set overrides one setting of the topic. It accepts the keys of [core.Input.Set]; partitions,
 // replication.factor, topic.produce and skew set the topic's fields. The error is a
-// [*calc.FieldError].
+// [*units.FieldError].
 func (t *Topic) Set(key, value string) error {
-	if err := new(calc.Input).Set(key, value); err != nil {
+	if err := new(core.Input).Set(key, value); err != nil {
 		return err
 	}
 	t.origins.set(key, Place{})
-	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p calc.Pair) bool { // copies of the topic share the slice
+	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p core.Pair) bool { // copies of the topic share the slice
 		return p.Key == key || p.Key == "produce" && key == "topic.produce"
 	})
 	setCount := func(field *int, unset *bool) {
@@ -571,13 +571,13 @@ func (t *Topic) Set(key, value string) error {
 	case "replication.factor":
 		setCount(&t.Replication, &t.unset.replication)
 	case "topic.produce":
-		t.Produce, _ = calc.ParseRate(value)
+		t.Produce, _ = units.ParseRate(value)
 		t.unset.produce = false
 	case "skew":
 		t.Skew, _ = ParseSkew(value)
 		t.hasSkew = true
 	default:
-		t.Settings = append(t.Settings, calc.Pair{Key: key, Value: value})
+		t.Settings = append(t.Settings, core.Pair{Key: key, Value: value})
 	}
 	return nil
 }
@@ -595,6 +595,6 @@ func TopicList(names []string) string {
 	} else if len(names) == 1 && names[0] == DefaultTopic {
 		return "the topic"
 	}
-	shown := convert(textfmt.First(names, 3), func(name string) string { return textfmt.Clip(calc.Printable(name), 60) })
+	shown := convert(textfmt.First(names, 3), func(name string) string { return textfmt.Clip(core.Printable(name), 60) })
 	return textfmt.Plural(len(names), "topic ", "topics ") + textfmt.And(shown) //text:yes
 }

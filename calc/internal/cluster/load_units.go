@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 )
 
@@ -26,7 +26,7 @@ func UnitChoice(d *Description) format.Choice {
 	if busiest != nil {
 		return format.Choose(InputOf(d, busiest).Given)
 	}
-	hasSize := func(p calc.Pair) bool {
+	hasSize := func(p core.Pair) bool {
 		return strings.HasSuffix(p.Key, "retention.bytes") && p.Value != "-1" || p.Key == "produce.series"
 	}
 	if slices.ContainsFunc(d.Settings, hasSize) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return slices.ContainsFunc(t.Settings, hasSize) }) {

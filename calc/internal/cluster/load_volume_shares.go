@@ -3,25 +3,25 @@ package cluster
 import (
 	"maps"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads what the total and the free space of a listed log directory say about its volume.
 
 // volumeShare is a log directory's part of a volume. other is neither free nor in the listed replicas.
-type volumeShare struct{ size, other calc.Bytes }
+type volumeShare struct{ size, other units.Bytes }
 
 // sharesOfVolumes returns the share of each log directory. Those of a broker that report the same total and free space are on
 // one volume if their replicas fit its used space, unless they are nearly empty. They divide the rest of it equally.
-func sharesOfVolumes(dirs []inventory.LogDir, listed map[listedDir]calc.Bytes) []volumeShare {
+func sharesOfVolumes(dirs []inventory.LogDir, listed map[listedDir]units.Bytes) []volumeShare {
 	type volume struct {
 		broker        int32
-		total, usable calc.Bytes
+		total, usable units.Bytes
 	}
-	counts, sums := map[volume]calc.Bytes{}, map[volume]calc.Bytes{}
+	counts, sums := map[volume]units.Bytes{}, map[volume]units.Bytes{}
 	for _, dir := range dirs {
 		v := volume{dir.Broker, dir.Total, dir.Usable}
 		counts[v], sums[v] = counts[v]+1, intmath.Add(sums[v], listed[listedDir{dir.Broker, dir.Path}])
@@ -53,7 +53,7 @@ func (l *loader) noteOtherData(dir inventory.LogDir, share volumeShare) {
 }
 
 // UseOnEachDisk gives every log directory at least some other data.
-func UseOnEachDisk(d *Description, size calc.Bytes) {
+func UseOnEachDisk(d *Description, size units.Bytes) {
 	other := usage.OtherData{usage.EveryDir: size}
 	maps.Copy(other, d.other)
 	d.other = other

@@ -3,29 +3,29 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds a disk.growth that no log is known to explain, but that a retention may end. No verdict counts on that end.
 
 // PossibleEnd is the end of such a growth.
 type PossibleEnd struct {
-	After calc.Millis // the longest retention time
-	Topic string      // the largest topic whose oldest record would show it; "" for the data of disk.used
+	After units.Millis // the longest retention time
+	Topic string       // the largest topic whose oldest record would show it; "" for the data of disk.used
 }
 
 // PossibleEndOf returns the end of a daily growth of some disks, if today's logs may be younger than their retention time. ok is false if
 // they are not, or if a throughput or an age shows it.
-func (d *Description) PossibleEndOf(daily calc.Bytes, disks int) (end PossibleEnd, ok bool) {
+func (d *Description) PossibleEndOf(daily units.Bytes, disks int) (end PossibleEnd, ok bool) {
 	today := beforeChange(d)
 	if today.usageSetting.Key == "" || PartsOfGrowth(d).Endless > 0 {
 		return end, false
 	}
-	var stored, largest calc.Bytes
-	var kept calc.Millis // today
+	var stored, largest units.Bytes
+	var kept units.Millis // today
 	for i := range today.Topics {
 		t := &today.Topics[i]
 		if !IsUserTopic(t) || t.size == nil || t.size.Bytes == 0 || specifiedThroughput(t).isSpecified {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ContentsOf returns what each log directory of a result stores at its peak. The topics are those of [WorkloadOf].
@@ -43,14 +43,14 @@ func ContentsOf(r *Result) []usage.Contents {
 func (r *layout) contents(dir int, d *Dir) usage.Contents {
 	at, peak := d.Peak()
 	var fullest []ref
-	most := calc.Bytes(-1)
+	most := units.Bytes(-1)
 	for n := range r.snapshot {
 		p := &r.snapshot[n]
 		if int(p.from/r.span()) > at || int((p.to-1)/r.span()) < at {
 			continue
 		}
 		refs := slices.DeleteFunc(slices.Clone(p.of(dir)), func(ref ref) bool { return ref.class == internalClass })
-		var sum calc.Bytes
+		var sum units.Bytes
 		for _, ref := range refs {
 			sum += r.classes[ref.class].high.At(at)
 		}

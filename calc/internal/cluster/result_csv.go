@@ -4,8 +4,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CSV returns the minimum and maximum usage of each log directory in each interval, with a header
@@ -14,23 +16,23 @@ func (r *Result) CSV() []byte {
 	b := []byte(csvHeader)
 	places := convert(r.Dirs, func(d Dir) string { return csvPlace(d.Broker, d.Path) })
 	for s := range r.Cluster.High {
-		from := calc.Millis(s) * r.Span
+		from := units.Millis(s) * r.Span
 		for i := range r.Dirs {
-			b = appendRow(b, from, min(from+r.Span, r.Horizon), places[i], calc.Range[calc.Bytes]{Low: r.Dirs[i].Low[s], High: r.Dirs[i].High[s]})
+			b = appendRow(b, from, min(from+r.Span, r.Horizon), places[i], sim.Range[units.Bytes]{Low: r.Dirs[i].Low[s], High: r.Dirs[i].High[s]})
 		}
 	}
 	return b
 }
 
 // CourseCSV is [Result.CSV] for the disks under a curve from today.
-func CourseCSV(disks []usage.DiskCourse, span calc.Millis) []byte {
+func CourseCSV(disks []usage.DiskCourse, span units.Millis) []byte {
 	b := []byte(csvHeader)
 	places := convert(disks, func(d usage.DiskCourse) string { return csvPlace(d.Broker, d.Path) })
 	for s := range disks[0].High {
-		from := calc.Millis(s) * span
+		from := units.Millis(s) * span
 		for i, d := range disks {
 			low, high := d.Range(s)
-			b = appendRow(b, from, from+span, places[i], calc.Range[calc.Bytes]{Low: low, High: high})
+			b = appendRow(b, from, from+span, places[i], sim.Range[units.Bytes]{Low: low, High: high})
 		}
 	}
 	return b
@@ -46,7 +48,7 @@ func csvPlace(broker int32, path string) string {
 	return strconv.Itoa(int(broker)) + "," + csvText(path)
 }
 
-func appendRow(b []byte, from, to calc.Millis, place string, used calc.Range[calc.Bytes]) []byte {
+func appendRow(b []byte, from, to units.Millis, place string, used sim.Range[units.Bytes]) []byte {
 	b = append(strconv.AppendInt(b, int64(from), 10), ',')
 	b = append(strconv.AppendInt(b, int64(to), 10), ',')
 	b = append(append(b, place...), ',')
@@ -57,7 +59,7 @@ func appendRow(b []byte, from, to calc.Millis, place string, used calc.Range[cal
 // csvText returns a CSV field that is safe to print and to open in a spreadsheet: control characters
 // are escaped, and an apostrophe keeps a formula from being evaluated.
 func csvText(text string) string {
-	text = calc.Printable(text)
+	text = core.Printable(text)
 	if trimmed := strings.TrimLeft(text, ` "`); trimmed != "" && strings.ContainsAny(trimmed[:1], "=+-@") {
 		text = "'" + text
 	}

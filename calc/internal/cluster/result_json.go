@@ -3,52 +3,53 @@ package cluster
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // jsonFormat is the first field of the JSON. A change that breaks readers raises its number.
 const jsonFormat = "partsize-cluster-answer/1"
 
 type courseJSON struct {
-	Low  []calc.Bytes `json:"low"`
-	High []calc.Bytes `json:"high"`
+	Low  []units.Bytes `json:"low"`
+	High []units.Bytes `json:"high"`
 }
 
 type crossingJSON struct {
-	Percent int64        `json:"percent"`
-	At      *calc.Millis `json:"t_ms"`
-	Surely  *calc.Millis `json:"surely_t_ms"`
+	Percent int64         `json:"percent"`
+	At      *units.Millis `json:"t_ms"`
+	Surely  *units.Millis `json:"surely_t_ms"`
 }
 
 type shareJSON struct {
-	Topic    string     `json:"topic"`
-	Replicas int        `json:"replicas"`
-	Bytes    calc.Bytes `json:"bytes"`
+	Topic    string      `json:"topic"`
+	Replicas int         `json:"replicas"`
+	Bytes    units.Bytes `json:"bytes"`
 }
 
 type dirJSON struct {
 	Broker   int32          `json:"broker"`
 	Path     string         `json:"dir"`
-	Size     *calc.Bytes    `json:"size"`
+	Size     *units.Bytes   `json:"size"`
 	Offline  bool           `json:"offline"`
 	Replicas int            `json:"replicas"`
-	Rate     calc.ByteRate  `json:"bytes_per_second"`
-	Peak     calc.Bytes     `json:"peak_bytes"`
-	PeakAt   calc.Millis    `json:"peak_t_ms"`
+	Rate     units.ByteRate `json:"bytes_per_second"`
+	Peak     units.Bytes    `json:"peak_bytes"`
+	PeakAt   units.Millis   `json:"peak_t_ms"`
 	Crosses  []crossingJSON `json:"crosses"`
 	Filling  []shareJSON    `json:"filling"`
-	Internal calc.Bytes     `json:"internal_bound_bytes"`
+	Internal units.Bytes    `json:"internal_bound_bytes"`
 	Course   courseJSON     `json:"allocated"`
 }
 
 type brokerJSON struct {
-	ID         int32      `json:"broker"`
-	Peak       calc.Bytes `json:"peak_bytes"`
-	OpenFiles  int64      `json:"open_files"`
-	MemoryMaps int64      `json:"memory_maps"`
+	ID         int32       `json:"broker"`
+	Peak       units.Bytes `json:"peak_bytes"`
+	OpenFiles  int64       `json:"open_files"`
+	MemoryMaps int64       `json:"memory_maps"`
 }
 
 type imbalanceJSON struct {
@@ -63,50 +64,50 @@ type choiceJSON struct {
 	Seed   int64         `json:"seed"`
 	Bytes  imbalanceJSON `json:"bytes"`
 	Rate   imbalanceJSON `json:"bytes_per_second"`
-	Full   *calc.Millis  `json:"first_full_t_ms"`
+	Full   *units.Millis `json:"first_full_t_ms"`
 	Fulls  int           `json:"full_dirs"`
 }
 
 type moveJSON struct {
-	Partition string      `json:"partition"`
-	Broker    int32       `json:"broker"`
-	From      string      `json:"from"`
-	To        string      `json:"to"`
-	At        calc.Millis `json:"t_ms"`
-	FromPeak  calc.Bytes  `json:"from_peak_bytes"`
-	Bytes     calc.Bytes  `json:"bytes"`
+	Partition string       `json:"partition"`
+	Broker    int32        `json:"broker"`
+	From      string       `json:"from"`
+	To        string       `json:"to"`
+	At        units.Millis `json:"t_ms"`
+	FromPeak  units.Bytes  `json:"from_peak_bytes"`
+	Bytes     units.Bytes  `json:"bytes"`
 }
 
 type copyJSON struct {
-	At       calc.Millis  `json:"t_ms"`
-	Replicas int          `json:"replicas"`
-	Bytes    calc.Bytes   `json:"bytes"`
-	Written  int64        `json:"bytes_per_second"`
-	Takes    *calc.Millis `json:"takes_ms"`
+	At       units.Millis  `json:"t_ms"`
+	Replicas int           `json:"replicas"`
+	Bytes    units.Bytes   `json:"bytes"`
+	Written  int64         `json:"bytes_per_second"`
+	Takes    *units.Millis `json:"takes_ms"`
 }
 
 type returnJSON struct {
-	At       calc.Millis  `json:"t_ms"`
-	Topic    string       `json:"topic"`
-	Replicas int          `json:"replicas"`
-	First    *calc.Millis `json:"first_after_ms"`
-	Last     *calc.Millis `json:"last_after_ms"`
-	Freed    calc.Bytes   `json:"freed_bytes"`
+	At       units.Millis  `json:"t_ms"`
+	Topic    string        `json:"topic"`
+	Replicas int           `json:"replicas"`
+	First    *units.Millis `json:"first_after_ms"`
+	Last     *units.Millis `json:"last_after_ms"`
+	Freed    units.Bytes   `json:"freed_bytes"`
 }
 
 type answerJSON struct {
 	Format   string                `json:"format"`
 	Version  string                `json:"kafka_version"`
 	Sentence string                `json:"sentence"`
-	Horizon  calc.Millis           `json:"horizon_ms"`
-	Span     calc.Millis           `json:"span_ms"`
+	Horizon  units.Millis          `json:"horizon_ms"`
+	Span     units.Millis          `json:"span_ms"`
 	Topics   int                   `json:"topics"`
 	Replicas int                   `json:"replicas"`
 	Classes  int                   `json:"simulated"`
-	Peak     calc.Bytes            `json:"peak_bytes"`
-	PeakAt   calc.Millis           `json:"peak_t_ms"`
+	Peak     units.Bytes           `json:"peak_bytes"`
+	PeakAt   units.Millis          `json:"peak_t_ms"`
 	Cluster  courseJSON            `json:"allocated"`
-	Internal calc.Bytes            `json:"internal_bound_bytes"`
+	Internal units.Bytes           `json:"internal_bound_bytes"`
 	Dirs     []dirJSON             `json:"dirs"`
 	Brokers  []brokerJSON          `json:"brokers"`
 	Files    *int64                `json:"ulimit"`
@@ -119,7 +120,7 @@ type answerJSON struct {
 	Inferred []measured.Throughput `json:"inferred"`
 	Unknown  []string              `json:"unknown_throughput"`
 	Highest  *measured.PerDay      `json:"highest_produce_bytes_per_second"`
-	Assumed  []calc.Assumption     `json:"assumed"`
+	Assumed  []core.Assumption     `json:"assumed"`
 	Warnings []string              `json:"warnings"`
 }
 
@@ -130,7 +131,7 @@ func (r *Result) JSON(warnings []string) ([]byte, error) {
 	return format.JSON(answerJSON{
 		Format: jsonFormat, Version: r.Version.String(), Sentence: r.Sentence(), Horizon: r.Horizon, Span: r.Span,
 		Topics: r.Topics, Replicas: r.Replicas, Classes: r.Classes, Internal: r.Internal,
-		Peak: peak, PeakAt: calc.Millis(span) * r.Span, Cluster: courseJSON(r.Cluster),
+		Peak: peak, PeakAt: units.Millis(span) * r.Span, Cluster: courseJSON(r.Cluster),
 		Files: orNull(r.Limits.OpenFiles), Maps: orNull(r.Limits.MemoryMaps),
 		Dirs: convert(r.Dirs, r.dirToJSON),
 		Brokers: convert(r.Brokers, func(b Broker) brokerJSON {
@@ -149,7 +150,7 @@ func (r *Result) JSON(warnings []string) ([]byte, error) {
 			return returnJSON{r.Changes[t.Change].At, t.Topic, t.Replicas, format.TimeOrNull(t.First), format.TimeOrNull(max(t.Last, t.First)), t.Freed}
 		}),
 		Inferred: measured.Inferred(Sizes(r.layout.d)...), Unknown: r.layout.unknownRates.Names(), Highest: orNull(r.layout.highest),
-		Assumed:  append([]calc.Assumption{}, r.Assumed...),
+		Assumed:  append([]core.Assumption{}, r.Assumed...),
 		Warnings: append(append([]string{}, warnings...), r.Warnings...),
 	})
 }
@@ -158,7 +159,7 @@ func (r *Result) dirToJSON(d Dir) dirJSON {
 	span, peak := d.Peak()
 	out := dirJSON{
 		Broker: d.Broker, Path: d.Path, Offline: d.Offline, Replicas: d.Replicas, Rate: d.Load.Rate, Peak: peak,
-		PeakAt: calc.Millis(span) * r.Span, Crosses: []crossingJSON{}, Internal: d.Internal, Course: courseJSON(d.Course),
+		PeakAt: units.Millis(span) * r.Span, Crosses: []crossingJSON{}, Internal: d.Internal, Course: courseJSON(d.Course),
 		Filling: convert(d.Filling, func(s Share) shareJSON { return shareJSON(s) }),
 	}
 	if d.Size > 0 {

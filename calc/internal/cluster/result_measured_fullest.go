@@ -1,15 +1,15 @@
 package cluster
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // FullestToday returns the fullest log directory with today's data: where the files show the replicas, and where a result places them.
 func FullestToday(r *Result) (measured, placed Level) {
 	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.d.realCluster.sizes)
-	raise := func(fullest *Level, used, size calc.Bytes) {
+	raise := func(fullest *Level, used, size units.Bytes) {
 		if fullness(used, size, sized) > fullness(fullest.Used, fullest.Size, sized) {
 			*fullest = Level{used, size}
 		}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -26,13 +26,13 @@ const (
 // balancedDir is a log directory while moves are being chosen.
 type balancedDir struct {
 	*Dir
-	capacity calc.Bytes   // Size, or a stand-in where sizes are unknown
-	usage    []calc.Bytes // maximum per interval, from the start of the moves
-	peak     calc.Bytes
+	capacity units.Bytes   // Size, or a stand-in where sizes are unknown
+	usage    []units.Bytes // maximum per interval, from the start of the moves
+	peak     units.Bytes
 	movable  []ref // by ascending peak size
 }
 
-func (d *balancedDir) utilization(b calc.Bytes) int64 {
+func (d *balancedDir) utilization(b units.Bytes) int64 {
 	return intmath.MulDiv(int64(b), fullScale, int64(d.capacity))
 }
 
@@ -72,7 +72,7 @@ func (r *Result) suggestMoves() {
 		return // nobody knows which replicas there are
 	}
 	byBroker := map[int32][]int{}
-	standIn := calc.Bytes(1)
+	standIn := units.Bytes(1)
 	for i := range r.Dirs {
 		if d := &r.Dirs[i]; !d.Offline && d.There(last.from) {
 			byBroker[d.Broker] = append(byBroker[d.Broker], i)
@@ -82,7 +82,7 @@ func (r *Result) suggestMoves() {
 	}
 	var all []rankedMove
 	b := balancer{layout: r.layout, first: int(last.from / r.Span)}
-	b.peaks = make([]calc.Bytes, len(b.classes))
+	b.peaks = make([]units.Bytes, len(b.classes))
 	for i := range b.classes {
 		b.peaks[i] = slices.Max(b.classes[i].high.From(b.first))
 	}
@@ -113,7 +113,7 @@ func (r *Result) suggestMoves() {
 type balancer struct {
 	*layout
 	first int
-	peaks []calc.Bytes // of each class, from first on
+	peaks []units.Bytes // of each class, from first on
 }
 
 func (b *balancer) newDir(dir *Dir, refs []ref) *balancedDir {
@@ -178,7 +178,7 @@ func (b *balancer) bestMove(from, to *balancedDir) (best int, ok bool) {
 		if i < 0 || i >= len(from.movable) {
 			continue
 		}
-		var fromPeak, toPeak calc.Bytes
+		var fromPeak, toPeak units.Bytes
 		for s, size := range b.classes[from.movable[i].class].high.From(b.first).Expanded(len(from.usage)) {
 			fromPeak, toPeak = max(fromPeak, from.usage[s]-size), max(toPeak, to.usage[s]+size)
 		}

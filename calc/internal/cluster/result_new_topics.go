@@ -1,14 +1,14 @@
 package cluster
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // NewTopicsIn returns what the topics that a change adds hold over time, in some log directories together.
-func NewTopicsIn(r *Result, dirs ...int) []calc.Bytes {
+func NewTopicsIn(r *Result, dirs ...int) []units.Bytes {
 	l := r.layout
-	sum := make([]calc.Bytes, len(r.Cluster.High))
+	sum := make([]units.Bytes, len(r.Cluster.High))
 	if l.d.change == nil {
 		return sum
 	}

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Tables builds the tables of a result.
@@ -51,7 +51,7 @@ func (r Tables) LogDirs(indexes []int) output.Table {
 }
 
 // rate formats a throughput that leaves out some topics. It is unknown if only an assumed retention time explains disk.used.
-func (r Tables) rate(rate calc.ByteRate, without []*Topic) string {
+func (r Tables) rate(rate units.ByteRate, without []*Topic) string {
 	if used := DiskUsageOf(r.layout.d); used != nil && used.size.DefaultRetention && !used.size.Specified {
 		return "?"
 	}
@@ -100,7 +100,7 @@ func (r Tables) placementCells(c Choice) []string {
 	if c.Fulls > 1 {
 		full = fmt.Sprintf("%d from %s", c.Fulls, full)
 	}
-	return []string{r.Units.Size(calc.Bytes(c.Bytes.Largest)), format.Factor(c.Bytes.Permille()), r.rate(calc.ByteRate(c.Rate.Largest), nil), format.Factor(c.Rate.Permille()), full}
+	return []string{r.Units.Size(units.Bytes(c.Bytes.Largest)), format.Factor(c.Bytes.Permille()), r.rate(units.ByteRate(c.Rate.Largest), nil), format.Factor(c.Rate.Permille()), full}
 }
 
 // Strategies compares the ways to choose a log directory.
@@ -110,7 +110,7 @@ func (r Tables) Strategies() output.Table {
 		t.Rows = append(t.Rows, append([]string{c.Policy.String()}, r.placementCells(c)...))
 		if c.Policy == r.Policy {
 			t.Note = fmt.Sprintf("The average online log directory has %s and %s. Kafka uses fewest-logs. The others need each partition's future size or load.",
-				r.Units.Size(calc.Bytes(c.Bytes.Even)), r.rate(calc.ByteRate(c.Rate.Even), nil))
+				r.Units.Size(units.Bytes(c.Bytes.Even)), r.rate(units.ByteRate(c.Rate.Even), nil))
 		}
 	}
 	return t
@@ -140,7 +140,7 @@ func (r Tables) SuggestedMoves() (t output.Table) {
 	if len(r.Moves) == 0 {
 		return t
 	}
-	var sum calc.Bytes
+	var sum units.Bytes
 	t.Words = []int{3, 4}
 	t.Rows, t.More = [][]string{{"Replica", "Size", "Broker", "From", "To", "Source peak after the move"}}, seeJSON(len(r.Moves)-maxRows)
 	for i, m := range r.Moves {
@@ -163,9 +163,9 @@ func (r Tables) ReplicaCopies() (t output.Table) {
 	for _, c := range r.Copies {
 		takes := "unthrottled" //text:yes
 		switch {
-		case c.Takes == calc.Never && c.Written < r.Changes[c.Change].Throttle:
+		case c.Takes == units.Never && c.Written < r.Changes[c.Change].Throttle:
 			takes = "never catches up, because followers in sync also use the throttle" //text:yes
-		case c.Takes == calc.Never:
+		case c.Takes == units.Never:
 			takes = "never catches up with writes of " + r.Units.Rate(c.Written)
 		case c.Takes > 0:
 			takes = c.Takes.String()
@@ -183,7 +183,7 @@ func (r Tables) FreedSpace() (t output.Table) {
 	}
 	for _, one := range r.Returns[:min(len(r.Returns), maxRows)] {
 		after, freed := one.First.String(), r.Units.Size(one.Freed)
-		if one.First == calc.Never {
+		if one.First == units.Never {
 			after, freed = fmt.Sprintf("not within %s", returnWindow), "-"
 		} else if one.Last > one.First {
 			after += " to " + one.Last.String() //text:yes

@@ -6,13 +6,14 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // maxRows limits the tables. JSON and CSV are complete.
@@ -97,9 +98,9 @@ func (r *Result) Sentence() string {
 func (r *Result) firstFullText() string {
 	const full = len(Levels) - 1
 	for _, i := range ByUrgency(r) {
-		if d := &r.Dirs[i]; d.Surely[full] != calc.Never && !r.layout.unknownRates.Any() {
-			return fmt.Sprintf("%s on broker %d fills up after %s to %s.", calc.Printable(d.Path), d.Broker,
-				format.Minutes(d.Crosses[full]), format.Minutes(d.Surely[full]+calc.Minute-1))
+		if d := &r.Dirs[i]; d.Surely[full] != units.Never && !r.layout.unknownRates.Any() {
+			return fmt.Sprintf("%s on broker %d fills up after %s to %s.", core.Printable(d.Path), d.Broker,
+				format.Minutes(d.Crosses[full]), format.Minutes(d.Surely[full]+units.Minute-1))
 		}
 	}
 	return ""
@@ -137,13 +138,13 @@ func (r *Result) fullestText() string {
 }
 
 // MeasuredByDir returns the measured bytes in each log directory at the start.
-func MeasuredByDir(r *Result) []calc.Bytes {
-	return sumByDir(r, func(t *Topic) []calc.Bytes { return t.Present })
+func MeasuredByDir(r *Result) []units.Bytes {
+	return sumByDir(r, func(t *Topic) []units.Bytes { return t.Present })
 }
 
 // MeasuredBeforeDeletion is [MeasuredByDir] with the records that a change deletes at the first retention check.
-func MeasuredBeforeDeletion(r *Result) []calc.Bytes {
-	return sumByDir(r, func(t *Topic) []calc.Bytes {
+func MeasuredBeforeDeletion(r *Result) []units.Bytes {
+	return sumByDir(r, func(t *Topic) []units.Bytes {
 		if t.beforeDeletion != nil {
 			return t.beforeDeletion
 		}
@@ -151,8 +152,8 @@ func MeasuredBeforeDeletion(r *Result) []calc.Bytes {
 	})
 }
 
-func sumByDir(r *Result, sizesOf func(*Topic) []calc.Bytes) []calc.Bytes {
-	present := make([]calc.Bytes, len(r.Dirs))
+func sumByDir(r *Result, sizesOf func(*Topic) []units.Bytes) []units.Bytes {
+	present := make([]units.Bytes, len(r.Dirs))
 	for i := range r.Dirs {
 		present[i] = r.layout.otherIn(&r.Dirs[i].Directory) + r.layout.rest.presentIn(i)
 		for _, ref := range r.layout.during(0).of(i) {
@@ -232,25 +233,25 @@ func (r *Result) atLeast(figure string, lacking []*Topic) string {
 // crossing formats when a log directory reaches a level. With unknown throughputs, only an upper bound may be known.
 func (r *Result) crossing(d *Dir, level int) string {
 	switch g := r.layout.unknownRates; {
-	case !g.Any() || d.Size == 0 || d.Crosses[level] == calc.Never && g.Open == nil:
+	case !g.Any() || d.Size == 0 || d.Crosses[level] == units.Never && g.Open == nil:
 		return day(d.Crosses[level])
-	case d.Surely[level] == calc.Never:
+	case d.Surely[level] == units.Never:
 		return "?"
-	case d.Surely[level] < calc.Hour:
+	case d.Surely[level] < units.Hour:
 		return day(0)
 	}
 	return "≤" + day(d.Surely[level])
 }
 
 // day formats a time in whole days, or in hours within the first day. Never is "-".
-func day(at calc.Millis) string {
-	if at == calc.Never {
+func day(at units.Millis) string {
+	if at == units.Never {
 		return "-"
 	}
-	if at < calc.Day {
-		return strconv.FormatInt(int64(at/calc.Hour), 10) + " h"
+	if at < units.Day {
+		return strconv.FormatInt(int64(at/units.Hour), 10) + " h"
 	}
-	return strconv.FormatInt(int64(at/calc.Day), 10) + " d"
+	return strconv.FormatInt(int64(at/units.Day), 10) + " d"
 }
 
 // UnitsOf returns the family of units of a result's disks.
@@ -258,4 +259,4 @@ func UnitsOf(r *Result) format.Units {
 	return UnitChoice(r.layout.d).For(r.layout.runner.cluster.Disk(), format.Binary)
 }
 
-func (r *Result) size(b calc.Bytes) string { return UnitsOf(r).Size(b) }
+func (r *Result) size(b units.Bytes) string { return UnitsOf(r).Size(b) }

@@ -7,20 +7,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // assumptionList collects assumptions about topics, one per key, with the topics that share it.
 type assumptionList struct {
-	all    []calc.Assumption
+	all    []core.Assumption
 	topics map[string][]string
 }
 
-func (l *assumptionList) add(t *Topic, a calc.Assumption) {
+func (l *assumptionList) add(t *Topic, a core.Assumption) {
 	names := l.topics[a.Key]
 	if names == nil {
 		l.all = append(l.all, a)
@@ -34,12 +35,12 @@ func (l *assumptionList) add(t *Topic, a calc.Assumption) {
 var derivedKeys = []string{"produce", "partitions", "replication.factor", "brokers", "horizon"}
 
 // topicAssumptions lists the inputs about topics that nobody specified.
-func (r *runner) topicAssumptions() []calc.Assumption {
+func (r *runner) topicAssumptions() []core.Assumption {
 	if r.assumed != nil {
 		return slices.Clone(r.assumed)
 	}
 	list := assumptionList{topics: map[string][]string{}}
-	ofClass := map[int][]calc.Assumption{}
+	ofClass := map[int][]core.Assumption{}
 	count := 0
 	for i := range r.d.Topics {
 		t := &r.d.Topics[i]
@@ -47,7 +48,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 			continue
 		}
 		count++
-		assume := func(key, value, why string) { list.add(t, calc.Assumption{Key: key, Value: value, Why: why}) }
+		assume := func(key, value, why string) { list.add(t, core.Assumption{Key: key, Value: value, Why: why}) }
 		c := &r.classes[slices.MaxFunc(t.classes, func(a, b int) int { return cmp.Compare(r.classes[a].load.Bytes, r.classes[b].load.Bytes) })]
 		if !t.HasThroughput() && c.idle() {
 			assume("topic.produce", "", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
@@ -97,7 +98,7 @@ func (r *runner) topicAssumptions() []calc.Assumption {
 }
 
 // steadyUsage is assumed for the data of disk.used, in place of an age.
-var steadyUsage = calc.Assumption{Key: SteadyToday.Key, Value: SteadyToday.Value, Why: "The disk usage is assumed to have stopped growing."}
+var steadyUsage = core.Assumption{Key: SteadyToday.Key, Value: SteadyToday.Value, Why: "The disk usage is assumed to have stopped growing."}
 
 // staysEmpty reports whether the partitions of a topic in this class are empty with any settings.
 func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil && !c.unknown }
@@ -116,13 +117,13 @@ func KeysAssumed(r *Result) bool {
 }
 
 // assumptions lists the inputs that a cluster's result depends on and that nobody specified.
-func (r *runner) assumptions() []calc.Assumption {
+func (r *runner) assumptions() []core.Assumption {
 	all := r.topicAssumptions()
 	if slices.Contains(r.d.assumed, SteadyToday) {
-		all = slices.DeleteFunc(all, func(a calc.Assumption) bool { return a.Key == steadyUsage.Key })
+		all = slices.DeleteFunc(all, func(a core.Assumption) bool { return a.Key == steadyUsage.Key })
 	}
 	all = append(all, r.d.assumed...)
-	var smallest calc.Bytes
+	var smallest units.Bytes
 	unsized, dirs := 0, 0
 	for _, b := range r.d.Brokers {
 		for _, d := range b.Dirs {
@@ -134,26 +135,26 @@ func (r *runner) assumptions() []calc.Assumption {
 		}
 	}
 	if unsized > 0 {
-		all = append(all, calc.Assumption{Key: "disk", Value: "unlimited", Why: fmt.Sprintf(
+		all = append(all, core.Assumption{Key: "disk", Value: "unlimited", Why: fmt.Sprintf(
 			"The size of %s is unknown, so no usage threshold is checked there.", textfmt.Count(unsized, "log directory", "log directories"))})
 	}
-	if smallest > 0 && r.preallocated()/calc.Bytes(dirs) >= smallest/1000 {
+	if smallest > 0 && r.preallocated()/units.Bytes(dirs) >= smallest/1000 {
 		all = append(all, SparseFiles)
 	}
 	if r.d.Horizon == 0 && (r.growing() != nil || slices.ContainsFunc(r.classes, func(c class) bool { return c.input.IsSet("produce.growth") })) {
-		all = append(all, calc.Assumption{Key: "horizon", Value: r.horizon.Text(),
+		all = append(all, core.Assumption{Key: "horizon", Value: r.horizon.Text(),
 			Why: "Disk usage is still growing at the end of the simulation. Set horizon to see a later time."})
 	}
 	return all
 }
 
 // SparseFiles is the assumption that preallocated files use no space.
-var SparseFiles = calc.Assumption{Key: "disk.sparse.files", Value: "true",
+var SparseFiles = core.Assumption{Key: "disk.sparse.files", Value: "true",
 	Why: "Preallocated index files use no space on a file system with sparse files. Set false for one without."}
 
 // preallocated returns the length of the preallocated files that are assumed to be sparse.
-func (r *runner) preallocated() (sum calc.Bytes) {
-	each := make([]calc.Bytes, len(r.classes))
+func (r *runner) preallocated() (sum units.Bytes) {
+	each := make([]units.Bytes, len(r.classes))
 	for i := range r.classes {
 		if log := r.classes[i].scenario.Log(); !r.classes[i].input.IsSet("disk.sparse.files") {
 			if each[i] = 2 * log.SegmentIndexBytes; log.Preallocate {
@@ -164,7 +165,7 @@ func (r *runner) preallocated() (sum calc.Bytes) {
 	for _, t := range r.topics {
 		for n, i := range t.classes {
 			if i != internalClass {
-				sum += each[i] * calc.Bytes(t.replicasOf(n))
+				sum += each[i] * units.Bytes(t.replicasOf(n))
 			}
 		}
 	}
@@ -174,7 +175,7 @@ func (r *runner) preallocated() (sum calc.Bytes) {
 // growing returns the topics that have not reached a steady state at the horizon.
 func (r *runner) growing() (names []string) {
 	for _, t := range r.topics {
-		deleted := r.deletedBefore(t.Name, calc.Never)
+		deleted := r.deletedBefore(t.Name, units.Never)
 		if !deleted && slices.ContainsFunc(t.classes, func(i int) bool { return i != internalClass && r.classes[i].growing }) {
 			names = append(names, t.Name)
 		}
@@ -190,7 +191,7 @@ func (r *runner) warnings() (all []string) {
 			seen[key], all = true, append(all, text)
 		}
 	}
-	ignore := func(pairs []calc.Pair) {
+	ignore := func(pairs []core.Pair) {
 		for _, p := range pairs {
 			if why := ignoredKeys[p.Key]; why != "" {
 				warn(p.Key, fmt.Sprintf("%s=%s is not used: %s", p.Key, p.Value, why))
@@ -208,7 +209,7 @@ func (r *runner) warnings() (all []string) {
 			if strings.HasPrefix(n.Key, "local.retention.") || isOfBytes { // a finding says so
 				continue
 			}
-			if row, _, _ := calc.SettingOf(n.Key); row.Group != calc.NoEffect && !seen[n.Key] && !(compacts && (n.Key == "topic.keys" || strings.HasPrefix(n.Key, "record.keys"))) {
+			if row, _, _ := core.SettingOf(n.Key); row.Group != core.NoEffect && !seen[n.Key] && !(compacts && (n.Key == "topic.keys" || strings.HasPrefix(n.Key, "record.keys"))) {
 				if n.Key == "topic.keys" || n.Key == "topic.peak" { // the class may have only its share
 					n.Value = r.d.TopicInput(r.classes[i].topic).Get(n.Key)
 				}
@@ -224,9 +225,9 @@ func (r *runner) warnings() (all []string) {
 
 // Premise returns the clause that a favourable verdict must end with: ", assuming key=value" for the
 // assumptions that can change it most, or "" if there are none.
-func Premise(assumed []calc.Assumption, topics int) string {
+func Premise(assumed []core.Assumption, topics int) string {
 	parts, ofTopics := Premises(assumed)
-	if slices.ContainsFunc(assumed, func(a calc.Assumption) bool { return a.Key == "oldest.record" }) {
+	if slices.ContainsFunc(assumed, func(a core.Assumption) bool { return a.Key == "oldest.record" }) {
 		parts = slices.Insert(parts, 0, "that the measured sizes are in their steady state") //text:yes
 	}
 	if parts == nil {
@@ -239,7 +240,7 @@ func Premise(assumed []calc.Assumption, topics int) string {
 }
 
 // Premises returns the assumed settings that a headline names. ofTopics reports whether some are settings of topics.
-func Premises(assumed []calc.Assumption) (parts []string, ofTopics bool) {
+func Premises(assumed []core.Assumption) (parts []string, ofTopics bool) {
 	for _, a := range assumed {
 		switch a.Key {
 		case "produce", "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
@@ -261,9 +262,9 @@ func (r *Result) Premise() string {
 }
 
 // MergeAssumptions joins two lists. For a key that both have, the first one's entry is kept.
-func MergeAssumptions(first, second []calc.Assumption) []calc.Assumption {
-	return append(append([]calc.Assumption{}, first...), slices.DeleteFunc(slices.Clone(second), func(a calc.Assumption) bool {
-		return slices.ContainsFunc(first, func(b calc.Assumption) bool { return a.Key == b.Key })
+func MergeAssumptions(first, second []core.Assumption) []core.Assumption {
+	return append(append([]core.Assumption{}, first...), slices.DeleteFunc(slices.Clone(second), func(a core.Assumption) bool {
+		return slices.ContainsFunc(first, func(b core.Assumption) bool { return a.Key == b.Key })
 	})...)
 }
 
@@ -304,7 +305,7 @@ func (r *Result) UnevenPlacement() string {
 	if total == 0 || !r.Drawn() || HasDivisible(r.layout.d) {
 		return ""
 	}
-	most, even := slices.Max(slices.Collect(maps.Values(counts))), calc.ReplicasPerBroker(total, int64(len(r.layout.d.Brokers)))
+	most, even := slices.Max(slices.Collect(maps.Values(counts))), core.ReplicasPerBroker(total, int64(len(r.layout.d.Brokers)))
 	if most <= even {
 		return ""
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestUnlimitedTopicIsFollowedUntilTheDiskIsFull(t *testing.T) {
@@ -15,7 +15,7 @@ func TestUnlimitedTopicIsFollowedUntilTheDiskIsFull(t *testing.T) {
 	} {
 		r, _ := load(t, "brokers=1 disk=2TB retention.ms=-1 "+traffic)
 		assert.True(t, r.Full(), traffic)
-		assert.Greater(t, float64(r.Horizon), days*float64(calc.Day), traffic)
+		assert.Greater(t, float64(r.Horizon), days*float64(units.Day), traffic)
 	}
 }
 
@@ -23,7 +23,7 @@ func TestThrottleCarriesTheGrownThroughput(t *testing.T) {
 	r, _ := load(t, "horizon=90d", described(threeBrokers+`"topics":[{"name":"a","produce":"100kB/s","assignment":[[1]],`+
 		`"settings":{"produce.growth":"100%"}}],"steps":[{"at":"60d","reassign":"a-0","to":[2],"throttle":"300kB/s"}]`))
 	assert.InEpsilon(t, 400e3, float64(r.Copies[0].Written), 0.01)
-	assert.Equal(t, calc.Never, r.Copies[0].Takes)
+	assert.Equal(t, units.Never, r.Copies[0].Takes)
 }
 
 func TestHighestRateReadsEverySeparator(t *testing.T) {
@@ -38,7 +38,7 @@ func TestStepForAllTopicsDeletesOnlyWhatRetentionAppliesTo(t *testing.T) {
 		"__remote_log_metadata-0":                      step,
 	} {
 		r, _ := load(t, "", described(fields), logDirs("/a", []string{`{"partition":"` + partition + `","size":5000000000}`}))
-		assert.InEpsilon(t, 5e9, float64(r.Held(0, 20*calc.Day)[0].Bytes), 0.05, partition)
+		assert.InEpsilon(t, 5e9, float64(r.Held(0, 20*units.Day)[0].Bytes), 0.05, partition)
 	}
 }
 

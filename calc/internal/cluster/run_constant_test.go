@@ -10,11 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // constantTopic draws a topic of a description: plain, limited by size, tiered or compacted.
@@ -51,7 +52,7 @@ func constantTopic(t *rapid.T, name string) string {
 	return fmt.Sprintf(`{"name":%q,"partitions":%d,"produce":"%dB/s","settings":{%s}}`, name, partitions, rate, strings.Join(settings, ","))
 }
 
-func simulatedTopics(t require.TestingT, horizon calc.Millis, topics ...string) *runner {
+func simulatedTopics(t require.TestingT, horizon units.Millis, topics ...string) *runner {
 	d, err := Decode([]byte(describe(strings.Join(topics, ","), "")))
 	require.NoError(t, err)
 	d.Horizon = horizon
@@ -64,7 +65,7 @@ func simulatedTopics(t require.TestingT, horizon calc.Millis, topics ...string) 
 
 // assertNearFullSimulation compares the peaks of all logs, and of the fullest log directory, with simulations to the horizon.
 func assertNearFullSimulation(t require.TestingT, r *runner) {
-	near := func(full, short calc.Bytes, what string) {
+	near := func(full, short units.Bytes, what string) {
 		assert.GreaterOrEqual(t, short, full-full/1000, what)
 		assert.LessOrEqual(t, short, full+full/100, what)
 	}
@@ -72,14 +73,14 @@ func assertNearFullSimulation(t require.TestingT, r *runner) {
 	for i, c := range r.classes {
 		s, err := scenarioFor(c.input, r.horizon)
 		require.NoError(t, err)
-		timeline := calc.Survey(s.Plan(), nil)
+		timeline := sim.Survey(s.Plan(), nil)
 		_, high := r.axis().Series(timeline, s.SparseFiles())
 		full.Profiles[i] = usage.NewProfile(high)
 		full.Profiles[i].Cleaning = r.axis().CleaningOf(timeline, high, s.SparseFiles(), s.Log(), 1)
 		near(full.Profiles[i].Peak, c.load.Bytes, c.key.config+c.key.own)
 		near(timeline.Peak().Remote.Bytes, c.remote, "remote storage of "+c.key.config+c.key.own)
 	}
-	fullest := func(w *usage.Workload) calc.Bytes {
+	fullest := func(w *usage.Workload) units.Bytes {
 		dir, err := usage.Evaluate(w, usage.NewPlacement(r.cluster, w.Topics)).Fullest(usage.LogDir, usage.NoFailure)
 		require.NoError(t, err)
 		return dir.Peak
@@ -97,7 +98,7 @@ func TestConstantLogsStopNearTheirFullPeak(t *testing.T) {
 		for i := range rapid.IntRange(1, 5).Draw(t, "topics") {
 			topics = append(topics, constantTopic(t, fmt.Sprint("t", i)))
 		}
-		r := simulatedTopics(t, rapid.SampledFrom([]calc.Millis{30 * calc.Day, 120 * calc.Day}).Draw(t, "horizon"), topics...)
+		r := simulatedTopics(t, rapid.SampledFrom([]units.Millis{30 * units.Day, 120 * units.Day}).Draw(t, "horizon"), topics...)
 		assert.Less(t, len(r.classes[0].high), r.axis().Len()/2, "it stops early")
 		assertNearFullSimulation(t, r)
 	})
@@ -105,7 +106,7 @@ func TestConstantLogsStopNearTheirFullPeak(t *testing.T) {
 
 func TestALogWhoseRollsDriftAgainstTheChecksIsNotFlattened(t *testing.T) {
 	t.Parallel()
-	assertNearFullSimulation(t, simulatedTopics(t, 30*calc.Day, busyTopic,
+	assertNearFullSimulation(t, simulatedTopics(t, 30*units.Day, busyTopic,
 		`{"name":"t0","partitions":6,"produce":"32520B/s","settings":{"retention.ms":"6h","segment.bytes":"256MiB","segment.ms":"1d"}}`,
 		`{"name":"t1","partitions":11,"produce":"22440B/s","settings":{"retention.ms":"7d","disk.sparse.files":"false"}}`,
 		`{"name":"t2","partitions":9,"produce":"10836000B/s","settings":{"retention.ms":"-1","retention.bytes":"100MB","segment.ms":"1h"}}`,
@@ -125,7 +126,7 @@ func TestSomeLogsPeakLate(t *testing.T) {
 		`{"name":"varying-segment-count","partitions":9,"produce":"15426B/s","settings":{"retention.ms":"3d","retention.bytes":"100MB",
 			"segment.bytes":"256MiB","segment.ms":"1h","produce.daily":"300,20,80"}}`,
 	} {
-		for _, horizon := range []calc.Millis{30 * calc.Day, 120 * calc.Day} {
+		for _, horizon := range []units.Millis{30 * units.Day, 120 * units.Day} {
 			assertNearFullSimulation(t, simulatedTopics(t, horizon, busyTopic, large, late))
 		}
 	}
@@ -134,7 +135,7 @@ func TestSomeLogsPeakLate(t *testing.T) {
 // Its batches come close to their worst case on the third day. They do so again in the fourth week, with 2 MB more of indexes.
 func TestALogAtItsSizeLimitPeaksLateWithDenserIndexes(t *testing.T) {
 	t.Parallel()
-	for _, horizon := range []calc.Millis{30 * calc.Day, 120 * calc.Day} {
+	for _, horizon := range []units.Millis{30 * units.Day, 120 * units.Day} {
 		assertNearFullSimulation(t, simulatedTopics(t, horizon, busyTopic, `{"name":"large","partitions":12,"produce":"20MB/s"}`,
 			`{"name":"limited","partitions":4,"produce":"824000B/s","settings":{"retention.ms":"3d","retention.bytes":"1GiB",
 			"segment.bytes":"256MiB","segment.ms":"1h","produce.daily":"50,100,150,100","disk.sparse.files":"false"}}`))
@@ -148,7 +149,7 @@ func TestBusyCompactedLogsStopNearTheirFullPeak(t *testing.T) {
 		rolls := rapid.IntRange(2_000, 74_000).Draw(t, "milliseconds per segment")
 		topic := fmt.Sprintf(`{"name":"t","produce":"%dB/s","settings":{"cleanup.policy":"compact","record.keys":"%d","segment.bytes":"%dMiB"}}`,
 			segment<<20*1000/rolls, rapid.SampledFrom([]int{1000, 100_000}).Draw(t, "keys"), segment)
-		r := simulatedTopics(t, 20_000*calc.Millis(rolls), busyTopic, topic)
+		r := simulatedTopics(t, 20_000*units.Millis(rolls), busyTopic, topic)
 		require.NotZero(t, r.classes[1].sawtooth.busySegment)
 		assertNearFullSimulation(t, r)
 	})
@@ -162,14 +163,14 @@ func TestCompactedLogsWithRetentionStopNearTheirFullPeak(t *testing.T) {
 			"record.keys.distribution":%q,"retention.ms":%q,"retention.bytes":%q,"segment.bytes":%q}}`,
 			8000-rapid.IntRange(0, 7900).Draw(t, "rate"), one("1000000", "100000", "5000000", "1000", "20000000"), one("uniform", "zipf"),
 			one("1d", "4h", "7d", "1h", "-1"), one("-1", "50GB", "5GB"), one("1GiB", "256MiB"))
-		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, topic))
+		assertNearFullSimulation(t, simulatedTopics(t, 120*units.Day, topic))
 	})
 }
 
 func TestACompactedLogStopsEarlyUnlessRetentionLimitsIt(t *testing.T) {
 	t.Parallel()
 	for keys, stops := range map[int]bool{100_000: true, 20_000_000: false} {
-		r := simulatedTopics(t, 365*calc.Day, fmt.Sprintf(`{"name":"t","partitions":6,"produce":"20MB/s",
+		r := simulatedTopics(t, 365*units.Day, fmt.Sprintf(`{"name":"t","partitions":6,"produce":"20MB/s",
 			"settings":{"cleanup.policy":"compact,delete","retention.ms":"4h","record.keys":"%d"}}`, keys))
 		assert.Equal(t, stops, r.classes[0].stops, keys)
 		assertNearFullSimulation(t, r)
@@ -180,7 +181,7 @@ func TestACompactedLogStopsEarlyUnlessRetentionLimitsIt(t *testing.T) {
 func TestASizeLimitThatIsNeverReachedDoesNotEndACompactedLogSooner(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
-	assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, `{"name":"t","produce":"6995kB/s","settings":{"segment.bytes":"256MiB",
+	assertNearFullSimulation(t, simulatedTopics(t, 120*units.Day, busyTopic, `{"name":"t","produce":"6995kB/s","settings":{"segment.bytes":"256MiB",
 		"cleanup.policy":"compact,delete","record.keys":"5000000","record.keys.distribution":"zipf","retention.bytes":"50GB"}}`))
 }
 
@@ -188,14 +189,14 @@ func TestALogWhoseKeysExceedTheDedupeBufferPeaksLate(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	for _, policy := range []string{"compact", "compact,delete"} {
-		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic,
+		assertNearFullSimulation(t, simulatedTopics(t, 120*units.Day, busyTopic,
 			fmt.Sprintf(`{"name":"t","produce":"7897kB/s","settings":{"cleanup.policy":%q,"record.keys":"20000000"}}`, policy)))
 	}
 }
 
 func TestABusyCompactedLogStopsEarly(t *testing.T) {
 	t.Parallel()
-	r := simulatedTopics(t, 30*calc.Day, `{"name":"t","produce":"47MB/s","settings":{"cleanup.policy":"compact","record.keys":"100000"}}`)
+	r := simulatedTopics(t, 30*units.Day, `{"name":"t","produce":"47MB/s","settings":{"cleanup.policy":"compact","record.keys":"100000"}}`)
 	assert.Less(t, len(r.classes[0].high), r.axis().Len()/10)
 }
 
@@ -204,7 +205,7 @@ func TestALogThatAwaitsItsUploadsPeaksLate(t *testing.T) {
 	for _, local := range []string{`"local.retention.ms":"1s"`, `"local.retention.bytes":"1MB"`} {
 		tiered := `{"name":"tiered","partitions":12,"produce":"7536000B/s","settings":{"remote.storage.enable":"true",
 			"retention.ms":"-1","segment.bytes":"256MiB",` + local + `}}`
-		assertNearFullSimulation(t, simulatedTopics(t, 120*calc.Day, busyTopic, tiered))
+		assertNearFullSimulation(t, simulatedTopics(t, 120*units.Day, busyTopic, tiered))
 	}
 }
 

@@ -3,10 +3,10 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds how much a step copies, and for how long.
@@ -23,7 +23,7 @@ func (p *layout) leaders() map[placement.Partition]int32 {
 }
 
 // copying describes the copies among the transfers that a change has started. leaders are those before the change.
-func (p *layout) copying(started []transfer, change Change, span calc.Millis, leaders map[placement.Partition]int32) (sum Copy) {
+func (p *layout) copying(started []transfer, change Change, span units.Millis, leaders map[placement.Partition]int32) (sum Copy) {
 	holders := map[placement.Partition][]int32{}
 	for _, t := range started {
 		holders[t.partition] = nil

@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file defines the case "the throughput doubles" for every answer: it doubles in the steady state, and the time to a
@@ -26,7 +27,7 @@ func IsAveraged(key string) bool { return key != "produce.stop" && slices.Contai
 
 // DoublesFromEmpty reports whether a log that settles reaches the same peak after a doubling as with twice the throughput from
 // the start.
-func DoublesFromEmpty(s calc.Scenario) bool {
+func DoublesFromEmpty(s core.Scenario) bool {
 	if _, tiered := s.Remote(); tiered && s.UploadsFallBehind(2*s.MeanRate()) {
 		return false
 	}
@@ -35,25 +36,25 @@ func DoublesFromEmpty(s calc.Scenario) bool {
 
 // DoublingTime returns when the throughput doubles for topics that have settled at a time, and the horizon that shows the
 // new steady state.
-func DoublingTime(settled calc.Millis) (at, horizon calc.Millis) {
-	at = max(settled, calc.Minute)
+func DoublingTime(settled units.Millis) (at, horizon units.Millis) {
+	at = max(settled, units.Minute)
 	at += at / 10
 	return at, 2 * at
 }
 
 // BusiestRate returns the average throughput of a partition in its busiest retention period. settles is when it reaches
 // its steady state.
-func BusiestRate(s calc.Scenario, settles calc.Millis) calc.Rate {
-	window := max(calc.Minute, min(settles, s.Horizon(), s.WritesUntil()))
+func BusiestRate(s core.Scenario, settles units.Millis) units.Rate {
+	window := max(units.Minute, min(settles, s.Horizon(), s.WritesUntil()))
 	if ms, _ := s.Log().LocalRetention(); ms >= 0 {
-		window = max(calc.Minute, min(window, ms))
+		window = max(units.Minute, min(window, ms))
 	}
-	return calc.RateOf(calc.Bytes(intmath.MulDivUp(int64(MostBytes(s, window)), int64(calc.Hour), int64(window))), calc.Hour)
+	return units.RateOf(units.Bytes(intmath.MulDivUp(int64(MostBytes(s, window)), int64(units.Hour), int64(window))), units.Hour)
 }
 
 // DoubledInput returns the input of a topic whose throughput doubles in the steady state, and the time of that, which is 0 if
 // [DoublesFromEmpty]. ok is false if the topic has no steady state within its horizon.
-func DoubledInput(s calc.Scenario) (in calc.Input, at calc.Millis, ok bool) {
+func DoubledInput(s core.Scenario) (in core.Input, at units.Millis, ok bool) {
 	in = s.Input()
 	settles := settlingTime(in, s, rateStep{})
 	if _, deleted := s.TopicDeleted(); deleted || settles >= s.Horizon() {
@@ -61,7 +62,7 @@ func DoubledInput(s calc.Scenario) (in calc.Input, at calc.Millis, ok bool) {
 	}
 	average := s.TopicRate().Scaled(1, s.Partitions())
 	if slices.ContainsFunc(CurveKeys, in.IsSet) {
-		skew, _ := calc.ParseSkew(in.Get("skew")) // the scenario is valid
+		skew, _ := core.ParseSkew(in.Get("skew")) // the scenario is valid
 		shares, sum, _ := skew.Shares(int(s.Partitions()))
 		average = BusiestRate(s, settles).Scaled(sum, slices.Max(shares)*s.Partitions())
 	}
@@ -86,7 +87,7 @@ func DoubledInput(s calc.Scenario) (in calc.Input, at calc.Millis, ok bool) {
 
 // DoubledFullText says how long after the doubling a disk is full, such as "after 18 h 2 min". The time is known to within
 // an interval of length span.
-func DoubledFullText(after, span calc.Millis) string {
+func DoubledFullText(after, span units.Millis) string {
 	if after < span {
 		return fmt.Sprintf("within %s", format.Duration(2*span))
 	}

@@ -3,9 +3,9 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file dates a log directory that fills up within the first intervals of a run, which can each be hours or days long.
@@ -13,13 +13,13 @@ import (
 // closeUp is the start of a [Course], in shorter intervals.
 type closeUp struct {
 	Course
-	span calc.Millis
+	span units.Millis
 }
 
 // FirstAt returns the start of the first interval in which a log directory may reach a size, or Never. span is that of its [Course].
-func (d *Dir) FirstAt(mark calc.Bytes, span calc.Millis) calc.Millis {
+func (d *Dir) FirstAt(mark units.Bytes, span units.Millis) units.Millis {
 	for _, c := range slices.Backward(d.closeUps) {
-		if at := usage.FirstAt(c.High, mark, c.span); at != calc.Never {
+		if at := usage.FirstAt(c.High, mark, c.span); at != units.Never {
 			return at
 		}
 	}
@@ -27,7 +27,7 @@ func (d *Dir) FirstAt(mark calc.Bytes, span calc.Millis) calc.Millis {
 }
 
 // surelyAt returns the start of the first interval in which a log directory never holds less than a size, or Never.
-func (d *Dir) surelyAt(mark calc.Bytes, span calc.Millis) calc.Millis {
+func (d *Dir) surelyAt(mark units.Bytes, span units.Millis) units.Millis {
 	at := usage.FirstAt(d.Low, mark, span)
 	for _, c := range d.closeUps {
 		at = min(at, usage.FirstAt(c.Low, mark, c.span))
@@ -53,7 +53,7 @@ func (r *Result) dateEarlyFills(d *Description, progress func(done, all int) boo
 }
 
 // fillingEarly returns the log directories that have room today, and fill up too soon for intervals of some length.
-func (r *Result) fillingEarly(span calc.Millis) (early []int) {
+func (r *Result) fillingEarly(span units.Millis) (early []int) {
 	for i := range r.Dirs {
 		if usage.NeedsCloseUp(r.Dirs[i].Crosses[len(Levels)-1], span) {
 			early = append(early, i)
@@ -70,7 +70,7 @@ func (r *Result) fillingEarly(span calc.Millis) (early []int) {
 }
 
 // Until returns a description with a shorter horizon, and without the steps after it.
-func (d *Description) Until(horizon calc.Millis) *Description {
+func (d *Description) Until(horizon units.Millis) *Description {
 	short := *d
 	short.Horizon = horizon
 	short.Changes = slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool { return c.At > horizon })
@@ -78,7 +78,7 @@ func (d *Description) Until(horizon calc.Millis) *Description {
 }
 
 // simulateStart simulates the partitions of a cluster for a short time. It returns nil if their settings need a longer one, or if it is canceled.
-func simulateStart(d *Description, horizon calc.Millis, progress func(done, all int) bool) *runner {
+func simulateStart(d *Description, horizon units.Millis, progress func(done, all int) bool) *runner {
 	r := newRunner(d.Until(horizon), func(int, int) bool { return progress == nil || progress(1, 1) })
 	if r.check() != nil {
 		return nil

@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The open files and memory maps of a replica of an internal topic, which has up to three segments.
@@ -36,9 +36,9 @@ func (r *runner) addInternal() {
 func (t *Topic) internal() bool { return len(t.classes) > 0 && t.classes[0] == internalClass }
 
 // internalTotal returns the largest bound of all internal replicas in any period.
-func (r *layout) internalTotal() (most calc.Bytes) {
+func (r *layout) internalTotal() (most units.Bytes) {
 	for n := range r.snapshot {
-		var sum calc.Bytes
+		var sum units.Bytes
 		for _, ref := range r.snapshot[n].refs {
 			if ref.class == internalClass {
 				sum += usage.InternalReplicaBytes

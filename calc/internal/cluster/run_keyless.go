@@ -4,25 +4,26 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file handles compacted topics without a key count. The simulation takes every key as unique, so they never stop growing. Such a
 // topic, or one with unlimited retention, decides nothing if it is negligible.
 
 // ExpectPeak says how full a solver is going to make the fullest log directory, whatever the topics of an attempt store.
-func ExpectPeak(d *Description, peak calc.Bytes) { d.expectedPeak = peak }
+func ExpectPeak(d *Description, peak units.Bytes) { d.expectedPeak = peak }
 
 // LacksKeys reports whether a topic is compacted, and has no key count.
 func LacksKeys(d *Description, t *Topic) bool {
 	return LogOf(d, t).Compact && !d.TopicInput(t).IsSet("record.keys")
 }
 
-func assumesKeys(s *calc.Scenario) bool {
+func assumesKeys(s *core.Scenario) bool {
 	c, compacts := s.Compaction()
 	return compacts && c.Enabled && c.KeysAssumed
 }
@@ -33,17 +34,17 @@ func (c *class) isUnbounded() bool {
 		return c.growing || c.running > 0
 	}
 	_, hasSizeLimit := limit.OfReplica(c.scenario.Log())
-	return c.growing && c.settles == calc.Never && !hasSizeLimit && !c.input.IsSet("produce.growth")
+	return c.growing && c.settles == units.Never && !hasSizeLimit && !c.input.IsSet("produce.growth")
 }
 
 // writtenIn returns what a partition receives in some time, also beyond the horizon, if each day is like its busiest.
-func (c *class) writtenIn(time calc.Millis) calc.Bytes {
-	day := min(calc.Day, c.scenario.Horizon())
+func (c *class) writtenIn(time units.Millis) units.Bytes {
+	day := min(units.Day, c.scenario.Horizon())
 	return measured.Over(c.scenario.MostBytes(day), day).In(time)
 }
 
 // growthUntil returns the most that an unbounded replica gains from today until some time. A scan's forecast may be above its average writes.
-func (c *class) growthUntil(until, horizon calc.Millis) calc.Bytes {
+func (c *class) growthUntil(until, horizon units.Millis) units.Bytes {
 	if c.running == 0 {
 		return c.writtenIn(until)
 	}
@@ -64,31 +65,31 @@ func (r *runner) boundKeyless() {
 			continue
 		}
 		c.load.Bytes += c.writtenIn(max(until-r.horizon, 0))
-		c.high = convert(c.high, func(calc.Bytes) calc.Bytes { return c.load.Bytes }) // a curve that creeps up would peak only at its end
+		c.high = convert(c.high, func(units.Bytes) units.Bytes { return c.load.Bytes }) // a curve that creeps up would peak only at its end
 	}
 }
 
 // negligibleClasses returns the unbounded classes that [runner.boundKeyless] applies to. A topic that exceeds the limit by itself does not
 // count against the others.
-func (r *runner) negligibleClasses(until calc.Millis) (classes []int) {
+func (r *runner) negligibleClasses(until units.Millis) (classes []int) {
 	dirs := int64(max(BrokersOf(r.d).DirCount(), 1))
 	isBounded := func(i int) bool { return i == internalClass || !r.classes[i].isUnbounded() }
-	var stored calc.Bytes
-	growths := make([]calc.Bytes, len(r.topics)) // in one log directory
+	var stored units.Bytes
+	growths := make([]units.Bytes, len(r.topics)) // in one log directory
 	for k, t := range r.topics {
-		var hottest calc.Bytes
+		var hottest units.Bytes
 		for n, i := range t.classes {
 			if !isBounded(i) {
 				hottest = max(hottest, r.classes[i].growthUntil(until, r.horizon))
 			} else if i != internalClass {
-				stored = intmath.Add(stored, calc.Bytes(intmath.Mul(int64(r.classes[i].load.Bytes), int64(t.replicasOf(n)))))
+				stored = intmath.Add(stored, units.Bytes(intmath.Mul(int64(r.classes[i].load.Bytes), int64(t.replicasOf(n)))))
 			}
 		}
 		onOneDir := intmath.MulDivUp(int64(len(t.classes)), min(int64(t.mostReplicas()), dirs), dirs)
-		growths[k] = calc.Bytes(intmath.Mul(int64(hottest), onOneDir))
+		growths[k] = units.Bytes(intmath.Mul(int64(hottest), onOneDir))
 	}
-	most := cmp.Or(r.d.expectedPeak, stored/calc.Bytes(dirs)) / 100
-	var added calc.Bytes
+	most := cmp.Or(r.d.expectedPeak, stored/units.Bytes(dirs)) / 100
+	var added units.Bytes
 	matters := map[int]bool{} // topics can share a class
 	for k, t := range r.topics {
 		if growths[k] < most {
@@ -118,7 +119,7 @@ func (d *Description) staysNegligible(t *Topic, c *class) bool {
 // IsNegligible reports whether a simulated topic has no key count or no retention limit, but is too small for that to matter.
 func IsNegligible(w *Workload, t WorkloadTopic) bool {
 	p := &w.Profiles[t.Profiles[0]]
-	isUnlimited := p.Settles == calc.Never && p.Rate > 0
+	isUnlimited := p.Settles == units.Never && p.Rate > 0
 	return !p.Growing && (assumesKeys(&p.Scenario) || isUnlimited) && !limit.Expires(p.Scenario.Log())
 }
 
@@ -150,7 +151,7 @@ func WithoutWrites(d *Description, names []string) *Description {
 	with.Topics = slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; slices.Contains(names, t.Name) {
-			t.Produce, t.unset.produce = calc.Rate{}, true
+			t.Produce, t.unset.produce = units.Rate{}, true
 		}
 	}
 	return &with

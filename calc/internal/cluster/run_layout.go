@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ref is the location of one replica.
@@ -19,7 +19,7 @@ type ref struct {
 
 // period is the replica placement between two consecutive changes.
 type period struct {
-	from, to calc.Millis
+	from, to units.Millis
 	refs     []ref // by directory, class, topic and number
 	dirs     int
 }
@@ -31,8 +31,8 @@ type layout struct {
 	topics   []*Topic // the runner's, with what changes add
 	cluster  *placement.Cluster
 	snapshot []period
-	joined   []calc.Millis // of each directory
-	gone     []calc.Millis // of each directory; Never
+	joined   []units.Millis // of each directory
+	gone     []units.Millis // of each directory; Never
 
 	addedDirs []placement.AddDir // so far
 	created   map[int]int        // see [layout.noteCreated]
@@ -130,8 +130,8 @@ func (r *runner) layOut(policy placement.Policy, result *Result) (*layout, bool)
 	p.note(0)
 	result.Replicas = len(p.snapshot[0].refs)
 	var pending []Change // ends of copies, in order of time
-	ends := map[placement.Partition]calc.Millis{}
-	finish := func(until calc.Millis) {
+	ends := map[placement.Partition]units.Millis{}
+	finish := func(until units.Millis) {
 		for len(pending) > 0 && pending[0].At <= until {
 			for _, t := range p.transfers() {
 				if ends[t.partition] > pending[0].At { // it belongs to a slower step
@@ -247,12 +247,12 @@ func (p *layout) addPartitions(i int, add AddPartitions) placement.Change {
 }
 
 // note starts a new period with the current placement.
-func (p *layout) note(at calc.Millis) {
+func (p *layout) note(at units.Millis) {
 	replicas := 0
 	for i, d := range p.cluster.Dirs() {
 		replicas += d.Replicas
 		if i == len(p.joined) {
-			p.joined, p.gone = append(p.joined, at), append(p.gone, calc.Never)
+			p.joined, p.gone = append(p.joined, at), append(p.gone, units.Never)
 		}
 		if d.Offline {
 			p.gone[i] = min(p.gone[i], at)

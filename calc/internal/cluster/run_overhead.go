@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // addOverhead adds the setting overhead to the sizes of a class that has just been simulated.
@@ -18,4 +18,4 @@ func (c *class) addOverhead() {
 }
 
 // OverheadOf returns the part of a replica's peak that the setting overhead adds.
-func OverheadOf(p *Profile) calc.Bytes { return usage.OverheadOf(p.Scenario.Input().Given).In(p.Peak) }
+func OverheadOf(p *Profile) units.Bytes { return usage.OverheadOf(p.Scenario.Input().Given).In(p.Peak) }

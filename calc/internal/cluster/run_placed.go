@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file connects a description with package usage, which places replicas for all other questions.
@@ -27,9 +28,9 @@ func BrokersOf(d *Description) usage.Cluster {
 	return c
 }
 
-func defaultVersion() calc.Version {
-	row, _, _ := calc.SettingOf("kafka.version")
-	version, _ := calc.ParseVersion(row.Default) // the table's defaults are valid
+func defaultVersion() units.Version {
+	row, _, _ := core.SettingOf("kafka.version")
+	version, _ := units.ParseVersion(row.Default) // the table's defaults are valid
 	return version
 }
 
@@ -108,7 +109,7 @@ func WorstDrawText(r *Result) string {
 
 // FullestDir returns the log directory that uses the largest share of its size, or has the most bytes if no size is known.
 // It returns nil if all are empty.
-func FullestDir(r *Result) (fullest *Dir, peak calc.Bytes) {
+func FullestDir(r *Result) (fullest *Dir, peak units.Bytes) {
 	most, sized := int64(0), r.layout.runner.cluster.Disk() > 0
 	for i := range r.Dirs {
 		d := &r.Dirs[i]
@@ -121,7 +122,7 @@ func FullestDir(r *Result) (fullest *Dir, peak calc.Bytes) {
 }
 
 // fullness ranks a log directory. sized says whether any size is known.
-func fullness(peak, size calc.Bytes, sized bool) int64 {
+func fullness(peak, size units.Bytes, sized bool) int64 {
 	switch {
 	case !sized:
 		return int64(peak)
@@ -142,7 +143,7 @@ func EvaluationOf(r *Result) *usage.Evaluation {
 }
 
 // Hottest returns the scenario and the peak of a topic's largest partition. ok is false if nothing is written to it.
-func Hottest(r *Result, topic string) (s calc.Scenario, peak calc.Bytes, ok bool) {
+func Hottest(r *Result, topic string) (s core.Scenario, peak units.Bytes, ok bool) {
 	run := r.layout.runner
 	if i, known := run.byName[topic]; known && !run.topics[i].internal() {
 		for _, k := range run.topics[i].classes {

@@ -8,9 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var sampledKinds = []string{
@@ -31,7 +32,7 @@ func sampledClass(t require.TestingT, rate, growth int, settings string) (r *run
 	d, err := Decode([]byte(describe(fmt.Sprintf(
 		`{"name":"t","produce":"%dkB/s","settings":{"segment.bytes":"256MiB","produce.growth":"%d%%",%s}}`, rate, growth, settings), "")))
 	require.NoError(t, err)
-	d.Horizon = 180 * calc.Day
+	d.Horizon = 180 * units.Day
 	r = newRunner(d, nil)
 	r.noBrokers = true
 	require.NoError(t, r.check())
@@ -41,13 +42,13 @@ func sampledClass(t require.TestingT, rate, growth int, settings string) (r *run
 // assertNearFullSeries compares a sampled log with its full simulation.
 func assertNearFullSeries(t require.TestingT, r *runner) {
 	c := &r.classes[0]
-	timeline := calc.Survey(c.scenario.Plan(), nil)
+	timeline := sim.Survey(c.scenario.Plan(), nil)
 	_, high := r.axis().Series(timeline, true)
 	peak := timeline.Peak().Allocated.Bytes
 	assert.LessOrEqual(t, peak, c.load.Bytes+c.margin)
 	assert.LessOrEqual(t, c.load.Bytes+c.margin, peak+peak/200)
 	assert.InDelta(t, int64(timeline.Peak().Remote.Bytes), int64(c.remote), float64(c.remote)/500)
-	var highest, step calc.Bytes
+	var highest, step units.Bytes
 	if log := c.scenario.Log(); log.Compact { // its peak rises by a whole segment once another rolls during a cleaning
 		step = log.SegmentBytes
 	}
@@ -126,7 +127,7 @@ func TestASearchReusesTheLogOfAnAnswerUnlessItSamplesIt(t *testing.T) {
 		topic := fmt.Sprintf(`{"name":"t","produce":"5MB/s","settings":{"retention.ms":%q,"produce.growth":"4%%"}}`, retention)
 		d, err := Decode([]byte(describe(topic, "")))
 		require.NoError(t, err)
-		d.Horizon = 365 * calc.Day
+		d.Horizon = 365 * units.Day
 		answer := newRunner(d, nil)
 		require.NoError(t, answer.check())
 		answer.simulateAll()

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Shortened returns a description that reaches nearly the same peak on the brokers in less simulated time, for the probes of a
@@ -17,12 +18,12 @@ func Shortened(d *Description) *Description {
 		return d
 	}
 	short := *d
-	short.Horizon = calc.Second
+	short.Horizon = units.Second
 	r := newRunner(&short, nil)
 	if r.noBrokers = true; r.check() != nil {
 		return d
 	}
-	var needed calc.Millis
+	var needed units.Millis
 	grows, shrinks, scheduled, horizon := false, false, false, max(d.Horizon, minHorizon)
 	for i := range r.classes {
 		if c := &r.classes[i]; !c.idle() {
@@ -39,7 +40,7 @@ func Shortened(d *Description) *Description {
 	case needed == 0 || needed >= horizon || d.Horizon > 0 && needed >= d.Horizon || grows && (scheduled || shrinks || d.Horizon == 0):
 		return d
 	case grows:
-		short.Horizon, short.Settings = d.Horizon, append(slices.Clip(d.Settings), calc.Pair{Key: "produce.start", Value: (d.Horizon - needed).Text()})
+		short.Horizon, short.Settings = d.Horizon, append(slices.Clip(d.Settings), core.Pair{Key: "produce.start", Value: (d.Horizon - needed).Text()})
 	default:
 		short.Horizon = needed
 	}
@@ -72,7 +73,7 @@ func EffortOf(d *Description, alive func() bool) Effort {
 		return Effort{ExceedsLimits: true}
 	}
 	settlesLater := func(c class) bool {
-		return c.running == 0 && !c.unknown && c.settles != calc.Never && c.settles > c.scenario.Horizon()
+		return c.running == 0 && !c.unknown && c.settles != units.Never && c.settles > c.scenario.Horizon()
 	}
 	return Effort{r.work() > infer.MostProbeEvents, d.Horizon == 0 && slices.ContainsFunc(r.classes, settlesLater)}
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -18,6 +18,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file handles topics whose throughput is unknown. Nothing is written to them in the simulation. The upper end of their
@@ -28,8 +30,8 @@ func (c *class) raiseToLimit(axis usage.Axis) {
 	log, steps := c.scenario.Log(), c.scenario.Steps()
 	c.high = c.high.Expanded(axis.Len())
 	for i := int(c.start / axis.Span); i < len(c.high); i++ {
-		for ; len(steps) > 0 && steps[0].At <= calc.Millis(i)*axis.Span; steps = steps[1:] {
-			if change, ok := steps[0].Do.(calc.Configure); ok {
+		for ; len(steps) > 0 && steps[0].At <= units.Millis(i)*axis.Span; steps = steps[1:] {
+			if change, ok := steps[0].Do.(sim.Configure); ok {
 				log = change.Log
 			}
 		}
@@ -54,7 +56,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 	u := UnknownRates{d: d}
 	hasSteps := names.HasKey(d.Settings, "steps") || d.changesConfig()
 	_, cleanerOff := CleanerOff(d)
-	hasLimit := func(log calc.LogConfig) bool {
+	hasLimit := func(log sim.LogConfig) bool {
 		_, limited := limit.OfReplica(log)
 		return limited && !(log.Compact && cleanerOff) // see [limit.OnDisk]
 	}
@@ -80,7 +82,7 @@ func UnknownRatesOf(d *Description) UnknownRates {
 // areSmall reports whether some topics were measured in full, and have under 1 % of the data. A throughput that their sizes prove
 // counts for a year.
 func areSmall(d *Description, topics []*Topic) bool {
-	var own, all calc.Bytes
+	var own, all units.Bytes
 	for _, t := range topics {
 		if t.size == nil || t.Present == nil || t.unmeasured != nil {
 			return false
@@ -99,7 +101,7 @@ func areSmall(d *Description, topics []*Topic) bool {
 }
 
 // retainedBy returns what the retention time alone keeps in all replicas of a topic. It is 0 if anything else may remove records.
-func (d *Description) retainedBy(t *Topic) calc.Bytes {
+func (d *Description) retainedBy(t *Topic) units.Bytes {
 	log := LogOf(d, t)
 	retention, _ := log.LocalRetention()
 	if _, limited := limit.OfReplica(log); limited || log.Compact || !limit.Expires(log) || t.wholeSeries != "" {
@@ -118,13 +120,13 @@ func (d *Description) hasBursts(t *Topic) bool {
 	if text == "" {
 		return false
 	}
-	burst, err := calc.ParseRate(text)
+	burst, err := units.ParseRate(text)
 	return err == nil && !burst.Zero()
 }
 
 // staysLimited reports whether a size limit applies to a topic despite its steps.
 func staysLimited(d *Description, t *Topic) bool {
-	s, err := calc.NewScenario(InputOf(d, t))
+	s, err := core.NewScenario(InputOf(d, t))
 	if err != nil { // every question reports that itself
 		return true
 	}
@@ -133,13 +135,13 @@ func staysLimited(d *Description, t *Topic) bool {
 }
 
 // LogOf returns a topic's log configuration, or the zero one if its settings are invalid.
-func LogOf(d *Description, t *Topic) calc.LogConfig {
-	return topicLogs.Get(d.inputKey(t), func() calc.LogConfig { return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t)) })
+func LogOf(d *Description, t *Topic) sim.LogConfig {
+	return topicLogs.Get(d.inputKey(t), func() sim.LogConfig { return cmp.Or(d.cache, new(infer.Cache)).Log(d.TopicInput(t)) })
 }
 
 // CheckInterval returns the time between the retention checks of a topic.
-func CheckInterval(d *Description, t *Topic) calc.Millis {
-	interval, _ := calc.ParseMillis(d.TopicInput(t).Get("log.retention.check.interval.ms")) // an invalid value is reported elsewhere
+func CheckInterval(d *Description, t *Topic) units.Millis {
+	interval, _ := units.ParseMillis(d.TopicInput(t).Get("log.retention.check.interval.ms")) // an invalid value is reported elsewhere
 	return interval
 }
 
@@ -180,11 +182,11 @@ func (u UnknownRates) LimitText() string {
 
 // OpenText returns the sentences about the topics that nothing bounds, or "". The first continues a clause such as "The
 // time to a full disk is unknown".
-func (u UnknownRates) OpenText(clause string, units format.Units) string {
+func (u UnknownRates) OpenText(clause string, sizeUnits format.Units) string {
 	if u.Open == nil {
 		return ""
 	}
-	bytes := func(t *Topic) calc.Bytes {
+	bytes := func(t *Topic) units.Bytes {
 		if t.size == nil {
 			return -1
 		}
@@ -194,7 +196,7 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 	stable.Sort(open, func(a, b *Topic) int { return cmp.Compare(bytes(b), bytes(a)) })
 	t, prefix := open[0], ""
 	if len(u.d.Topics) > 1 && !IsDiskUsage(t) {
-		prefix = calc.Printable(t.Name) + ":"
+		prefix = core.Printable(t.Name) + ":"
 	}
 	text := fmt.Sprintf("%s, because the throughput of %s is unknown.", clause, InWords(u.d, NamesOf(open)...))
 	if prefix == "" && t.Name == DefaultTopic {
@@ -205,11 +207,11 @@ func (u UnknownRates) OpenText(clause string, units format.Units) string {
 		return fmt.Sprintf("%s The size of %s does not give the throughput, because %s. %s", text, InWords(u.d, t.Name), why, remedy)
 	}
 	delay := CheckInterval(u.d, t)
-	if s, err := calc.NewScenario(InputOf(u.d, t)); err == nil { // every question reports an error itself
+	if s, err := core.NewScenario(InputOf(u.d, t)); err == nil { // every question reports an error itself
 		delay = intmath.Add(delay, s.MostAhead())
 	}
 	hasOverhead := usage.OverheadOf(u.d.TopicInput(t).Given) > 0 // the sentence would leave it out
-	if per := limit.PerThroughputText(LogOf(u.d, t), delay, int64(t.Replication), units); per != "" && len(open) == 1 && !hasOverhead {
+	if per := limit.PerThroughputText(LogOf(u.d, t), delay, int64(t.Replication), sizeUnits); per != "" && len(open) == 1 && !hasOverhead {
 		text += " " + per
 	}
 	return text + " " + strings.ReplaceAll(measured.HowToSpecify, "(topic.", "("+prefix+"topic.")
@@ -237,7 +239,7 @@ func (u UnknownRates) settles(t *Topic) bool {
 func NeverDeleted(d *Description, t *Topic) bool {
 	log, stalled := LogOf(d, t), false
 	if HasSetting(d, t, "steps") || d.changesConfig() {
-		if s, err := calc.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
+		if s, err := core.NewScenario(InputOf(d, t)); err == nil { // every question reports an error itself
 			log = outcome.OfSettings(s).Log
 			_, stalled = limit.Stalls(s)
 		}
@@ -277,15 +279,15 @@ func WithThroughput(d *Description, topics []*Topic, rate measured.PerDay) *Desc
 // WithFactor returns a copy of a description in which every throughput is multiplied by num/den. The topics start with their
 // [Description.lastingData].
 func WithFactor(d *Description, num, den int64) *Description {
-	scaled := func(pairs []calc.Pair) []calc.Pair {
-		return convert(pairs, func(p calc.Pair) calc.Pair { return scaledRate(p, num, den) })
+	scaled := func(pairs []core.Pair) []core.Pair {
+		return convert(pairs, func(p core.Pair) core.Pair { return scaledRate(p, num, den) })
 	}
 	with := *d
 	with.hasTrialRates = true
 	with.Settings, with.Topics = scaled(d.Settings), slices.Clone(d.Topics)
 	for i := range with.Topics {
 		if t := &with.Topics[i]; t.HasThroughput() || d.isWritten(t) {
-			rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per())
+			rate := measured.Over(units.Bytes(t.Produce.Amount()), t.Produce.Per())
 			t.Produce = measured.PerDay(intmath.MulDiv(int64(rate), num, den)).Rate().Counting(t.Produce.Records())
 			t.Present = d.lastingData(&d.Topics[i])
 			t.Settings = scaled(t.Settings)
@@ -296,7 +298,7 @@ func WithFactor(d *Description, num, den int64) *Description {
 
 // lastingData returns the measured sizes of a topic if that data is still there at the horizon. Otherwise new records replace it, so
 // the throughput alone decides the size, and the result is nil.
-func (d *Description) lastingData(t *Topic) []calc.Bytes {
+func (d *Description) lastingData(t *Topic) []units.Bytes {
 	if t.Present == nil || NeverDeleted(d, t) {
 		return t.Present
 	}
@@ -322,7 +324,7 @@ func (r *runner) highestThroughput(d *Description, survive usage.Failure) measur
 		return 0
 	}
 	var placed *usage.Placement
-	fullestOf := func(d *Description) (calc.Bytes, bool) {
+	fullestOf := func(d *Description) (units.Bytes, bool) {
 		probe := newRunner(Shortened(d), func(int, int) bool { r.tick(0); return !r.stopped })
 		if probe.noBrokers = true; probe.check() != nil || probe.work() > infer.MostProbeEvents+10_000*int64(len(probe.classes)) {
 			return 0, false
@@ -351,7 +353,7 @@ func (r *runner) highestThroughput(d *Description, survive usage.Failure) measur
 			return 0 // the size limits fill it at any throughput
 		}
 	}
-	rate, bounded := infer.Highest(int64(infer.FirstGuess), int64(infer.Fastest), disk-1, func(rate int64) (calc.Bytes, bool) {
+	rate, bounded := infer.Highest(int64(infer.FirstGuess), int64(infer.Fastest), disk-1, func(rate int64) (units.Bytes, bool) {
 		return fullestOf(WithThroughput(d, topics, measured.PerDay(rate)))
 	})
 	if !bounded {

@@ -3,10 +3,11 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file compares the tiered throughput that each broker leads with its upload quota. The simulation gives every partition the
@@ -20,13 +21,13 @@ type Backlog struct {
 	// Shared reports that the broker leads several tiered partitions. Otherwise the simulation shows the backlog.
 	Shared bool
 	// Busiest is the highest tiered throughput that any broker leads at any time. A quota above it is enough.
-	Busiest calc.ByteRate
+	Busiest units.ByteRate
 }
 
 // HasUploadQuota reports whether the brokers of a description have an upload quota.
 func HasUploadQuota(d *Description) bool {
-	limits := func(settings []calc.Pair) bool {
-		quota, err := calc.ParseBytes(valueOf(settings, upload.QuotaKey))
+	limits := func(settings []core.Pair) bool {
+		quota, err := units.ParseBytes(valueOf(settings, upload.QuotaKey))
 		return err == nil && quota < outcome.MaxBytes // files often list the default
 	}
 	return limits(d.Settings) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return limits(t.Settings) })
@@ -99,7 +100,7 @@ func (r *runner) uploadsOf(c *class) (lasting, busiest upload.Load) {
 	mean := upload.Of(log, remote.CopyQuota, s.MeanRate())
 	busiest = mean
 	if slices.ContainsFunc(CurveKeys, in.IsSet) {
-		busiest = upload.Of(log, remote.CopyQuota, calc.ByteRate(BusiestRate(s, c.settles).PerSecond()))
+		busiest = upload.Of(log, remote.CopyQuota, units.ByteRate(BusiestRate(s, c.settles).PerSecond()))
 	}
 	if in.IsSet("produce.stop") || in.IsSet("produce.series") || in.IsSet(usage.LoadKey) || GrowthOf(in) < 0 { // the throughput may end, or drop for good
 		return lasting, busiest

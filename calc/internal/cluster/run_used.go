@@ -3,9 +3,9 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives a run the placements that agree with today's usage; see [usage.Used].
@@ -47,7 +47,7 @@ type remainder struct {
 	topUps       usage.TopUps
 	topic, class int
 	low, high    usage.Series // of one replica
-	present      calc.Bytes   // likewise
+	present      units.Bytes  // likewise
 }
 
 // remainderOn returns that of a cluster with the initial topics.
@@ -72,4 +72,4 @@ func (m remainder) addTo(sum Course, dir, first int) {
 }
 
 // presentIn returns what the top-up adds to the measured bytes of a log directory.
-func (m remainder) presentIn(dir int) calc.Bytes { return m.topUps.In(dir).Of(m.present) }
+func (m remainder) presentIn(dir int) units.Bytes { return m.topUps.In(dir).Of(m.present) }

@@ -3,20 +3,22 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Workload is the simulated topics of a description before they are placed on brokers. A solver can
 // try many clusters with one Workload.
 type Workload struct {
-	Horizon, Span calc.Millis
+	Horizon, Span units.Millis
 	Topics        []WorkloadTopic // in order of creation, with numbered topics expanded
 	Profiles      []Profile
-	Preallocated  calc.Bytes // of all replicas, assumed to use no space; see [SparseFiles]
-	Assumed       []calc.Assumption
+	Preallocated  units.Bytes // of all replicas, assumed to use no space; see [SparseFiles]
+	Assumed       []core.Assumption
 	Warnings      []string
 
 	maps int64 // the maximum memory maps of all replicas
@@ -34,16 +36,16 @@ type WorkloadTopic struct {
 
 // Profile is the simulated disk usage of one replica. Identical partitions share a Profile.
 type Profile struct {
-	Scenario calc.Scenario
-	Usage    []calc.Bytes // maximum in each interval of Workload.Span
-	Peak     calc.Bytes
-	AtPeak   calc.Usage
-	Remote   calc.Bytes    // peak in remote storage, per partition
-	Rate     calc.ByteRate // initial write throughput
-	Settles  calc.Millis   // when the log has been through a cycle of retention; Never
-	Growing  bool          // there is no steady state at the horizon
+	Scenario core.Scenario
+	Usage    []units.Bytes // maximum in each interval of Workload.Span
+	Peak     units.Bytes
+	AtPeak   sim.Usage
+	Remote   units.Bytes    // peak in remote storage, per partition
+	Rate     units.ByteRate // initial write throughput
+	Settles  units.Millis   // when the log has been through a cycle of retention; Never
+	Growing  bool           // there is no steady state at the horizon
 	// AddedRest is the part of Peak that is unexplained data beside the simulated log.
-	AddedRest calc.Bytes
+	AddedRest units.Bytes
 
 	remoteSize usage.RemoteSize
 }
@@ -127,7 +129,7 @@ func (r *runner) sizes() *usage.Workload {
 			topic.Remote = topic.Remote.Plus(r.classes[i].remoteSize)
 		}
 		if !t.Produce.Zero() && !t.Produce.Records() { // the rates of the partitions are rounded
-			topic.Rate = calc.ByteRate(t.Produce.PerSecond())
+			topic.Rate = units.ByteRate(t.Produce.PerSecond())
 		}
 		if len(t.classes) > 0 {
 			topic.Growth = GrowthOf(r.classes[t.classes[0]].input)
@@ -142,7 +144,7 @@ func (s *simulated) profile() usage.Profile {
 }
 
 // GrowthOf returns produce.growth of a validated input.
-func GrowthOf(in calc.Input) usage.Growth {
+func GrowthOf(in core.Input) usage.Growth {
 	text, given := in.Given("produce.growth")
 	if !given {
 		return 0

@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file describes a running cluster of which only the throughputs are known.
@@ -23,11 +23,11 @@ func LacksSizes(d *Description) bool {
 }
 
 // DailyWrites returns what all replicas of today's topics receive per day, and the number of log directories that they have.
-func DailyWrites(d *Description) (total calc.Bytes, dirs int) {
+func DailyWrites(d *Description) (total units.Bytes, dirs int) {
 	today := beforeChange(d)
 	for i := range today.Topics {
 		t := &today.Topics[i]
-		total = intmath.Add(total, calc.Bytes(intmath.Mul(today.dailyBytes(t), int64(t.Replication)*int64(max(t.Count, 1)))))
+		total = intmath.Add(total, units.Bytes(intmath.Mul(today.dailyBytes(t), int64(t.Replication)*int64(max(t.Count, 1)))))
 	}
 	return total, max(BrokersOf(today).DirCount(), 1)
 }

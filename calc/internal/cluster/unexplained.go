@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the rest in every simulation: the part of a measured size that the throughput and the settings do not explain.
@@ -44,17 +45,17 @@ func mayBeStuck(s *measured.Size) bool { return isUnexplained(s) && !s.IsScaled(
 
 // fillingRate returns [infer.Topic.Filling]. A series says nothing about the past, so its first day stands for that.
 func (d *Description) fillingRate(t *Topic) measured.PerDay {
-	window := 7 * calc.Day
+	window := 7 * units.Day
 	switch {
 	case HasSetting(d, t, "produce.series"):
-		window = calc.Day
+		window = units.Day
 	case !HasSetting(d, t, "topic.peak"):
 		return 0
 	}
 	horizon := window
 	if log := LogOf(d, t); limit.Expires(log) {
 		retention, _ := log.LocalRetention()
-		window = min(window, max(retention, calc.Second))
+		window = min(window, max(retention, units.Second))
 	}
 	in := InputOf(d, t)
 	for _, key := range slices.Concat(SizeKeys, []string{"skew", "burst.rate", "produce.growth", "backlog", usage.LoadKey}) {
@@ -83,7 +84,7 @@ func (l *loader) addRestOfShares() {
 
 // simulatedRate returns a throughput of the topic as it is simulated. Only the simulation has that rate, so that every throughput in an
 // answer compares with the user's.
-func (t *Topic) simulatedRate(rate calc.Rate) calc.Rate {
+func (t *Topic) simulatedRate(rate units.Rate) units.Rate {
 	if !t.size.IsScaled() {
 		return rate
 	}
@@ -91,11 +92,11 @@ func (t *Topic) simulatedRate(rate calc.Rate) calc.Rate {
 }
 
 // simulatedLoads is [Topic.simulatedRate] for the daily peak and the series among some settings. Bursts stay as they are.
-func (t *Topic) simulatedLoads(settings []calc.Pair) (loads []calc.Pair) {
+func (t *Topic) simulatedLoads(settings []core.Pair) (loads []core.Pair) {
 	for _, key := range []string{"topic.peak", "produce.series"} {
 		if value, given := lastValue(settings, key); given && t.size.IsScaled() {
 			num, den := t.size.Scale()
-			loads = append(loads, scaledRate(calc.Pair{Key: key, Value: value}, num, den))
+			loads = append(loads, scaledRate(core.Pair{Key: key, Value: value}, num, den))
 		}
 	}
 	return loads
@@ -103,7 +104,7 @@ func (t *Topic) simulatedLoads(settings []calc.Pair) (loads []calc.Pair) {
 
 // replicaRest is the rest in one replica.
 type replicaRest struct {
-	bytes calc.Bytes
+	bytes units.Bytes
 	// explained is the share of the simulated log that the user's throughput has written. It is zero if the log is simulated without the rest.
 	explained Factor
 	// obeysLimit reports that a size limit deletes it. That of disk.used may be outside the logs.
@@ -119,9 +120,9 @@ func (t *Topic) divideRest(partitions []partition) {
 	all := total(t.Present)
 	for i := range partitions {
 		p := &partitions[i]
-		share := rest / calc.Bytes(len(partitions))
+		share := rest / units.Bytes(len(partitions))
 		if all > 0 && len(t.Present) == len(partitions) {
-			share = calc.Bytes(intmath.MulDiv(int64(rest), int64(t.Present[i]), int64(all)))
+			share = units.Bytes(intmath.MulDiv(int64(rest), int64(t.Present[i]), int64(all)))
 		}
 		if t.size.IsScaled() {
 			p.rest.explained = Factor{int64(t.size.Bytes - rest), int64(t.size.Bytes)}
@@ -130,7 +131,7 @@ func (t *Topic) divideRest(partitions []partition) {
 		}
 		p.rest.obeysLimit = t.size.ObeysLimit && !t.size.IsDiskUsage
 		// With another replication factor, the rest still has the same bytes in total.
-		p.rest.bytes = calc.Bytes(intmath.MulDiv(int64(share), t.size.Replicas, int64(max(t.Replication, 1))))
+		p.rest.bytes = units.Bytes(intmath.MulDiv(int64(share), t.size.Replicas, int64(max(t.Replication, 1))))
 	}
 }
 
@@ -150,10 +151,10 @@ func (r *runner) keepRest() {
 }
 
 // sizeWithRest returns the function that turns a simulated size of the class into the size under a reading.
-func (c *class) sizeWithRest(reading RestReading, horizon calc.Millis) func(calc.Bytes) calc.Bytes {
+func (c *class) sizeWithRest(reading RestReading, horizon units.Millis) func(units.Bytes) units.Bytes {
 	overhead, explained := usage.OverheadOf(c.input.Given), c.explainedSize(horizon)
 	allowed, isLimited := limit.OnDisk(c.scenario, c.scenario.Log())
-	return func(size calc.Bytes) calc.Bytes {
+	return func(size units.Bytes) units.Bytes {
 		withRest := intmath.Add(explained(size), overhead.On(c.rest.bytes))
 		if isLimited && c.rest.obeysLimit {
 			withRest = min(withRest, max(size, overhead.On(allowed)))
@@ -166,12 +167,14 @@ func (c *class) sizeWithRest(reading RestReading, horizon calc.Millis) func(calc
 }
 
 // explainedSize returns the function that gives the part of a simulated size which the user's throughput has written.
-func (c *class) explainedSize(horizon calc.Millis) func(calc.Bytes) calc.Bytes {
+func (c *class) explainedSize(horizon units.Millis) func(units.Bytes) units.Bytes {
 	part, log := c.rest.explained, c.scenario.Log()
 	if part.Den == 0 {
-		return func(size calc.Bytes) calc.Bytes { return size }
+		return func(size units.Bytes) units.Bytes { return size }
 	}
-	share := func(size calc.Bytes) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(size), part.Num, part.Den)) }
+	share := func(size units.Bytes) units.Bytes {
+		return units.Bytes(intmath.MulDiv(int64(size), part.Num, part.Den))
+	}
 	allowed, isLimited := limit.OnDisk(c.scenario, log)
 	if !isLimited {
 		return share
@@ -183,7 +186,7 @@ func (c *class) explainedSize(horizon calc.Millis) func(calc.Bytes) calc.Bytes {
 	}
 	overhead := usage.OverheadOf(c.input.Given)
 	filled := overhead.On(min(allowed, share(MostBytes(c.scenario, retention))))
-	return func(size calc.Bytes) calc.Bytes {
+	return func(size units.Bytes) units.Bytes {
 		if size < overhead.On(sizeLimit) {
 			return share(size)
 		}
@@ -192,7 +195,7 @@ func (c *class) explainedSize(horizon calc.Millis) func(calc.Bytes) calc.Bytes {
 }
 
 // resize applies a rising function to all sizes. Its series may be remembered ones, so they are copied.
-func (s *simulated) resize(to func(calc.Bytes) calc.Bytes) {
+func (s *simulated) resize(to func(units.Bytes) units.Bytes) {
 	s.low, s.high, s.cleaning = convert(s.low, to), convert(s.high, to), nil
 	peak := to(s.load.Bytes)
 	s.load.Bytes, s.addedRest = peak, peak-s.load.Bytes
@@ -200,7 +203,7 @@ func (s *simulated) resize(to func(calc.Bytes) calc.Bytes) {
 
 // KeepsRest reports whether the answer is clearly higher than if the rest of every topic followed the change.
 func (r *Result) KeepsRest() bool {
-	var rest, added calc.Bytes
+	var rest, added units.Bytes
 	run := r.layout.runner
 	for _, t := range run.topics {
 		if !t.size.IsScaled() {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Limits of [Decode].
@@ -73,7 +73,7 @@ func (d *decoder) document() *Trace {
 			t.Format = d.format()
 		case "kafka_version":
 			t.KafkaVersion = d.Text()
-			if _, err := calc.ParseVersion(t.KafkaVersion); err != nil {
+			if _, err := units.ParseVersion(t.KafkaVersion); err != nil {
 				d.Fail("%q is not a Kafka release such as 4.3.1", strictjson.Shorten(t.KafkaVersion))
 			}
 		case "java_version":
@@ -168,7 +168,7 @@ func (d *decoder) body(t *Trace, key string) bool {
 	return true
 }
 
-func (d *decoder) millis() calc.Millis { return calc.Millis(d.Number(0, maxWait*1000)) }
+func (d *decoder) millis() units.Millis { return units.Millis(d.Number(0, maxWait*1000)) }
 
 func (d *decoder) flag() bool {
 	switch {
@@ -257,7 +257,7 @@ func (d *decoder) row() Row {
 		case "step":
 			r.Step = d.step()
 		case "t":
-			r.T = calc.Millis(d.Number(0, math.MaxInt64))
+			r.T = units.Millis(d.Number(0, math.MaxInt64))
 		case "dir":
 			if !d.Word("null") {
 				r.Dir = d.Text()

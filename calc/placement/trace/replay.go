@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // scenarioVersion is the Kafka release with which a scenario is replayed.
@@ -21,7 +21,7 @@ func Replay(t *Trace) (*Trace, error) {
 		out.KafkaVersion = scenarioVersion
 		out.Format = strings.Replace(t.Format, "-scenario/", "-trace/", 1)
 	}
-	version, err := calc.ParseVersion(out.KafkaVersion)
+	version, err := units.ParseVersion(out.KafkaVersion)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ type logDirsReplay struct {
 	names  map[string]string // directory names by path
 }
 
-func playLogDirs(t *Trace, version calc.Version, recorded []Row) error {
+func playLogDirs(t *Trace, version units.Version, recorded []Row) error {
 	p := logDirsReplay{t: t, names: map[string]string{}}
 	config := placement.Config{Version: version, DeleteDelay: t.DeleteDelay, InitialTaskDelay: t.InitialTaskDelay}
 	for _, dir := range t.LogDirs.LogDirs {

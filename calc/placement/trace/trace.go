@@ -7,8 +7,8 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The formats of traces, and of scenarios that are not recorded yet.
@@ -46,8 +46,8 @@ type LogDirs struct {
 	LogDirs          []string
 	Cordoned         []string
 	Metadata         bool // the first directory holds a __cluster_metadata-0
-	DeleteDelay      calc.Millis
-	InitialTaskDelay calc.Millis
+	DeleteDelay      units.Millis
+	InitialTaskDelay units.Millis
 	Dirs, Paths      []string // every directory named, in order of appearance
 }
 
@@ -61,14 +61,14 @@ type Step struct {
 	At        int      // of add_dir
 	Offline   []string // of a restart
 	Stray     []placement.Partition
-	Wait      calc.Millis // of advance_ms
+	Wait      units.Millis // of advance_ms
 	given     map[string]bool
 }
 
 // Row is a step and its result. Directories have the scenario's names.
 type Row struct {
 	Step     Step
-	T        calc.Millis
+	T        units.Millis
 	Dir      string // the directory that has the log, or ""
 	Existing bool
 	Error    string

@@ -9,9 +9,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The major versions of Bitnami's chart that changed how brokers are configured.
@@ -177,7 +177,7 @@ func (c *chart) defaultRetentionBytes(usesFlatKeys bool) []kafkaconf.Setting {
 	case c.value("logRetentionBytes") != nil:
 	case c.versions.last < firstWithGroups:
 		c.warn(kafkaconf.Harmless, c.values.Line, "logRetentionBytes is not set, so the chart's default of 1 GiB per partition applies")
-		return []kafkaconf.Setting{{Key: "log.retention.bytes", Value: strconv.FormatInt(int64(calc.GiB), 10), Line: c.values.Line}}
+		return []kafkaconf.Setting{{Key: "log.retention.bytes", Value: strconv.FormatInt(int64(units.GiB), 10), Line: c.values.Line}}
 	case usesFlatKeys:
 		c.doc.Unknown = append(c.doc.Unknown, inventory.Unknown{
 			Key: "retention.bytes",
@@ -190,7 +190,7 @@ func (c *chart) defaultRetentionBytes(usesFlatKeys bool) []kafkaconf.Setting {
 // The defaults of controller.replicaCount and of persistence.size.
 const (
 	defaultControllers = 3
-	defaultVolume      = 8 * calc.GiB
+	defaultVolume      = 8 * units.GiB
 )
 
 // addControllerDefaults completes the pool of controllers with the chart's defaults. Unless controllerOnly is true, they

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
@@ -49,7 +49,7 @@ func (f *file) brokerSettings() []kafkaconf.Setting {
 
 // topicKeyOf returns the topic setting whose default a broker setting is, or "".
 func topicKeyOf(key string) string {
-	if row, _, ok := calc.SettingOf(key); ok {
+	if row, _, ok := core.SettingOf(key); ok {
 		return row.Key
 	}
 	return ""
@@ -64,7 +64,7 @@ func (f *file) keepLongest(key string) (differ bool) {
 		if !f.wholeBrokers && !group.isWhole && !slices.ContainsFunc(group.settings, isRetention) {
 			continue
 		}
-		in := calc.Defaults()
+		in := core.Defaults()
 		for _, s := range group.settings {
 			if isRetention(s) && in.Set(s.Key, s.Value) != nil {
 				return false // the value is reported later

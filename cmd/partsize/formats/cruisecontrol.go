@@ -10,9 +10,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func isCruiseControl(root *yaml.Node) bool {
@@ -87,7 +87,7 @@ func (f *file) addLoad(b Broker, line int) {
 	const mebibyte = 1 << 20 // Cruise Control's MB
 	f.shape.Brokers = append(f.shape.Brokers, b)
 	f.doc.Loads = append(f.doc.Loads, inventory.Load{
-		Broker: int32(b.ID), State: b.State, Used: calc.Bytes(b.Disk * mebibyte), Capacity: calc.Bytes(b.Capacity * mebibyte),
+		Broker: int32(b.ID), State: b.State, Used: units.Bytes(b.Disk * mebibyte), Capacity: units.Bytes(b.Capacity * mebibyte),
 		Replicas: b.Replicas, Place: inventory.Place{Line: int64(line)},
 	})
 }

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // duOptions are the options of du that change the meaning of its numbers.
@@ -110,7 +110,7 @@ func (f *file) warnOfUnexplained(entries []duEntry) {
 		if rest <= max(used/50, 16<<20) { // checkpoints, and directories that are being deleted
 			return false
 		}
-		f.warnOfKind(kafkaconf.Unexplained, dir, 0, "du shows %s in %s that no line of a partition explains", calc.Bytes(rest), safe(dir))
+		f.warnOfKind(kafkaconf.Unexplained, dir, 0, "du shows %s in %s that no line of a partition explains", units.Bytes(rest), safe(dir))
 		return true
 	}
 	warned := false
@@ -165,12 +165,12 @@ func (f *file) readDiskUsage() error {
 		name := path.Base(e.path)
 		if topic, partition, ok := partitionOf(name); ok && !parents[e.path] {
 			f.doc.Sizes = append(f.doc.Sizes, inventory.Size{
-				Dir: path.Dir(e.path), Topic: topic, Partition: partition, Bytes: calc.Bytes(e.bytes), Place: inventory.Place{Line: e.line},
+				Dir: path.Dir(e.path), Topic: topic, Partition: partition, Bytes: units.Bytes(e.bytes), Place: inventory.Place{Line: e.line},
 			})
 			continue
 		}
 		f.shape.Ignored = append(f.shape.Ignored, name)
-		f.addRetired(e.path, calc.Bytes(e.bytes), e.line)
+		f.addRetired(e.path, units.Bytes(e.bytes), e.line)
 	}
 	f.warnOfUnexplained(entries)
 	if err == nil && f.doc.Sizes == nil {
@@ -196,7 +196,7 @@ var retiredName = regexp.MustCompile(`^[\w.-]{1,255}-(delete|future|stray)$`)
 // counts as a topic with the name of the directory.
 //
 // Kafka: LocalLog.logDeleteDirName, logFutureDirName and logStrayDirName.
-func (f *file) addRetired(dir string, size calc.Bytes, line int64) {
+func (f *file) addRetired(dir string, size units.Bytes, line int64) {
 	switch m := retiredName.FindStringSubmatch(path.Base(dir)); {
 	case m == nil:
 	case m[1] == "stray":

@@ -11,9 +11,10 @@ import (
 	"github.com/dustin/go-humanize"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // fileSet holds the files of one call, and the objects in them that other files can refer to.
@@ -136,7 +137,7 @@ func (f *file) refuse(p inventory.Problem) {
 
 // unresolved records a value that is defined outside the files. The topic is "" for a broker setting.
 func (f *file) unresolved(topic, key, value string, line int, hint string) {
-	if _, _, isSetting := calc.SettingOf(key); isSetting && value == knownAfterApply {
+	if _, _, isSetting := core.SettingOf(key); isSetting && value == knownAfterApply {
 		hint = fmt.Sprintf("add the value that you expect, as %s=VALUE", safe(strings.TrimPrefix(topic+":"+key, ":")))
 	}
 	f.refuse(inventory.Problem{
@@ -187,7 +188,7 @@ func (f *file) addServiceBroker(name string, settings []kafkaconf.Setting) {
 
 // isLogSetting reports whether key is in the table of settings.
 func isLogSetting(key string) bool {
-	_, _, ok := calc.SettingOf(key)
+	_, _, ok := core.SettingOf(key)
 	return ok
 }
 
@@ -285,7 +286,7 @@ func (f *file) finish() *inventory.Document {
 	if broker := f.brokerSettings(); broker != nil || f.topics != nil {
 		options := kafkaconf.Options{Name: f.Name, Version: f.set.options.Version, Names: f.set.options.Names}
 		if options.Version == 0 {
-			options.Version, _ = calc.ParseVersion(d.Version) // the inventory warns of an unsupported version
+			options.Version, _ = units.ParseVersion(d.Version) // the inventory warns of an unsupported version
 		}
 		d.Config = kafkaconf.Assemble(f.Format, broker, f.topics, options)
 		d.Config.Notes = append(d.Config.Notes, notes...)
@@ -327,8 +328,8 @@ func (f *file) describeConfig(config *kafkaconf.Result) {
 		}
 		f.shape.Topics = append(f.shape.Topics, topic)
 		v := t.Config["segment.ms"]
-		if ms, ok := v.Int64(); ok && ms > 0 && ms < int64(calc.Minute) && f.Format == kafkaconf.FormatTerraform {
-			f.warn(kafkaconf.Harmless, int(v.Line()), "segment.ms %d: up to %d segments/day per active partition", ms, int64(calc.Day)/ms)
+		if ms, ok := v.Int64(); ok && ms > 0 && ms < int64(units.Minute) && f.Format == kafkaconf.FormatTerraform {
+			f.warn(kafkaconf.Harmless, int(v.Line()), "segment.ms %d: up to %d segments/day per active partition", ms, int64(units.Day)/ms)
 		}
 	}
 }

@@ -11,9 +11,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Size limits. docs/input-formats.md lists them.
@@ -84,7 +84,7 @@ func sizeLimit(format kafkaconf.Format) int {
 // load parses the file and registers what other files can refer to.
 func (f *file) load() (err error) {
 	if limit := sizeLimit(f.Format); len(f.Full) > limit {
-		return fmt.Errorf("the file is larger than %s, the limit for %s; split it into several files", calc.Bytes(limit), f.Format)
+		return fmt.Errorf("the file is larger than %s, the limit for %s; split it into several files", units.Bytes(limit), f.Format)
 	}
 	switch f.Format {
 	case kafkaconf.FormatYAML:

@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -80,7 +80,7 @@ func (s storage) value(k storageKey) string {
 
 // effectiveValue returns the value of a topic's key under some broker settings, in Kafka's notation, or "" if one is invalid.
 func effectiveValue(settings []kafkaconf.Setting, key string) string {
-	in := calc.Defaults()
+	in := core.Defaults()
 	for _, s := range settings {
 		if topicKeyOf(s.Key) == key && in.Set(s.Key, s.Value) != nil {
 			return ""

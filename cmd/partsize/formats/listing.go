@@ -11,9 +11,9 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Segment has the file sizes of a segment. The size of a file that is not listed is nil.
@@ -132,10 +132,10 @@ func (l *listing) finish() {
 		}
 		l.shape.Segments = append(l.shape.Segments, all...)
 		if topic, partition, ok := partitionOf(path.Base(dir)); ok {
-			l.doc.Sizes = append(l.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: topic, Partition: partition, Bytes: calc.Bytes(sum)})
+			l.doc.Sizes = append(l.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: topic, Partition: partition, Bytes: units.Bytes(sum)})
 		} else {
 			l.doc.Segments = true
-			l.addRetired(dir, calc.Bytes(sum), 0)
+			l.addRetired(dir, units.Bytes(sum), 0)
 		}
 	}
 	if !l.inexact {

@@ -12,9 +12,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // timeSeries is a Prometheus metric with one set of labels.
@@ -252,7 +252,7 @@ func (m *metrics) addSizes(pods podIDs) {
 			m.warn(kafkaconf.Harmless, 0, "a size metric appears more than once with the same labels; the last value is used")
 		}
 		m.doc.Sizes = append(m.doc.Sizes, inventory.Size{
-			Broker: m.brokerOf(s.labels, pods), Topic: s.labels["topic"], Partition: int32(partition), Bytes: calc.Bytes(s.last().value),
+			Broker: m.brokerOf(s.labels, pods), Topic: s.labels["topic"], Partition: int32(partition), Bytes: units.Bytes(s.last().value),
 			Future: s.labels["is_future"] == "true", Place: inventory.Place{Line: int64(s.line)},
 		})
 	}

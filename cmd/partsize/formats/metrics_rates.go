@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // isWriteMetric reports whether a series may be the BytesInPerSec of a topic. The series without a topic is the broker's
@@ -168,7 +168,7 @@ func (m *metrics) addRates() error {
 	switch {
 	case longest > 0:
 		m.warn(kafkaconf.Harmless, 0, "the throughput is the average over %s; if the retention is shorter than the busy periods, use a traffic series in CSV",
-			calc.Millis(longest*1000))
+			units.Millis(longest*1000))
 	case m.doc.Rates != nil:
 		m.warn(kafkaconf.Incomplete, 0, "BytesInPerSec is a snapshot and covers only the brokers in this file")
 	}
@@ -193,7 +193,7 @@ func checkRate(all []*timeSeries, bytesPerSecond float64) error {
 	// A sum of sizes or of counters has no metric name either. Unlike a result of rate(), it is a whole number.
 	if first.name == "" && (bytesPerSecond > impossible || whole && bytesPerSecond > unusual) {
 		return fmt.Errorf("has no metric name, and %s looks like a size and not like bytes per second; query "+
-			"kafka_log_log_size without sum(), or the rate() of BytesInPerSec", calc.Bytes(min(bytesPerSecond, 1<<53)))
+			"kafka_log_log_size without sum(), or the rate() of BytesInPerSec", units.Bytes(min(bytesPerSecond, 1<<53)))
 	}
 	return nil
 }

@@ -6,8 +6,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // naisTopic reads a Topic of kafka.nais.io. Its name in Kafka starts with its namespace.
@@ -25,7 +25,7 @@ func (f *file) naisTopic(root *yaml.Node) kafkaconf.TopicSettings {
 	if child(config, "replication") == nil {
 		t.Replication = new(int64(3))
 	}
-	settings := []kafkaconf.Setting{{Key: "retention.ms", Value: strconv.FormatInt(int64(7*calc.Day), 10), Line: root.Line}}
+	settings := []kafkaconf.Setting{{Key: "retention.ms", Value: strconv.FormatInt(int64(7*units.Day), 10), Line: root.Line}}
 	for _, s := range t.Settings {
 		switch number, err := strconv.ParseFloat(strings.TrimSuffix(s.Value, "%"), 64); {
 		case s.Key == "minimumInSyncReplicas":

@@ -3,10 +3,10 @@ package formats
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Shape is the content of a file as "partsize read --json" prints it. A field is nil if the file has no such part.
@@ -26,7 +26,7 @@ type Shape struct {
 // Topic is a topic and the storage that its service reserves for it.
 type Topic struct {
 	kafkaconf.Topic
-	Reserved *calc.Bytes `json:"reserved_bytes,omitempty"` // IBM Event Streams only
+	Reserved *units.Bytes `json:"reserved_bytes,omitempty"` // IBM Event Streams only
 }
 
 // Cluster is what a manifest specifies about the brokers and their volumes.
@@ -46,8 +46,8 @@ type Pool struct {
 
 // Volume is a disk of a broker.
 type Volume struct {
-	ID    *int64     `json:"id,omitempty"`
-	Bytes calc.Bytes `json:"bytes"`
+	ID    *int64      `json:"id,omitempty"`
+	Bytes units.Bytes `json:"bytes"`
 }
 
 // Size is the size of a replica, from du or from metrics.
@@ -101,7 +101,7 @@ func clusterOf(pools []inventory.Pool, version string) *Cluster {
 }
 
 // reservedAtIBM returns the storage that IBM Event Streams reserves for a topic, or nil if it is unknown or unlimited.
-func reservedAtIBM(topic kafkaconf.Topic) *calc.Bytes {
+func reservedAtIBM(topic kafkaconf.Topic) *units.Bytes {
 	ibm, err := provider.ServiceOf("ibm-event-streams")
 	if err != nil || topic.Partitions == nil {
 		return nil

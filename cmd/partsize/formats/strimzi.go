@@ -8,10 +8,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func nodePoolsAnnotation(root *yaml.Node) string {
@@ -162,6 +162,6 @@ func (s *fileSet) applyQuota() {
 		free.Mul(free, new(big.Rat).SetInt64(int64(smallest.Bytes)))
 	}
 	if bytes := new(big.Int).Quo(free.Num(), free.Denom()).Int64(); bytes > 0 {
-		q.file.serviceOption("strimzi", "min.free", provider.SizeText(calc.Bytes(bytes)), q.line)
+		q.file.serviceOption("strimzi", "min.free", provider.SizeText(units.Bytes(bytes)), q.line)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -77,7 +77,7 @@ func (f *file) readTerraform() {
 		if len(names) > 10 {
 			names = append(names[:10], "…")
 		}
-		f.warn(kafkaconf.Harmless, 0, "used the default value of %s; add the .tfvars file if it sets other values", calc.Printable(strings.Join(names, ", ")))
+		f.warn(kafkaconf.Harmless, 0, "used the default value of %s; add the .tfvars file if it sets other values", core.Printable(strings.Join(names, ", ")))
 	}
 }
 

@@ -6,9 +6,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // resourceType is a supported type of Terraform resource.
@@ -168,7 +168,7 @@ func aivenTopicArguments(f *file, t *kafkaconf.TopicSettings, arguments *yaml.No
 		case text(value) == "" || text(value) == "0": // not set, in a state
 			f.use(value)
 		case key.Value == "retention_hours":
-			old = append(old, f.duration(t.Name, "retention.ms", value, calc.Hour)...)
+			old = append(old, f.duration(t.Name, "retention.ms", value, units.Hour)...)
 		default:
 			if s, ok := f.setting(t.Name, key, value, underscoreSpelling); ok {
 				old = append(old, s)
@@ -190,9 +190,9 @@ func alicloudTopic(f *file, t *kafkaconf.TopicSettings, arguments *yaml.Node) {
 func eventHub(f *file, t *kafkaconf.TopicSettings, arguments *yaml.Node) {
 	if hours := block(arguments, "retention_description", "retention_time_in_hours"); hours != nil {
 		f.use(child(arguments, "message_retention")) // a state has both
-		t.Settings = f.duration(t.Name, "retention.ms", hours, calc.Hour)
+		t.Settings = f.duration(t.Name, "retention.ms", hours, units.Hour)
 	} else {
-		t.Settings = f.duration(t.Name, "retention.ms", child(arguments, "message_retention"), calc.Day)
+		t.Settings = f.duration(t.Name, "retention.ms", child(arguments, "message_retention"), units.Day)
 	}
 	if policy := block(arguments, "retention_description", "cleanup_policy"); policy != nil {
 		if s, ok := f.setting(t.Name, &yaml.Node{Value: "cleanup_policy", Line: policy.Line}, policy, underscoreSpelling); ok {
@@ -211,7 +211,7 @@ func (f *file) gibibytes(name string, n *yaml.Node) []inventory.Volume {
 	if size == nil || *size == 0 {
 		return nil
 	}
-	return []inventory.Volume{{Bytes: calc.Bytes(*size) << 30, Place: inventory.Place{Line: int64(n.Line)}}}
+	return []inventory.Volume{{Bytes: units.Bytes(*size) << 30, Place: inventory.Place{Line: int64(n.Line)}}}
 }
 
 func aivenKafka(f *file, label, arguments *yaml.Node) {

@@ -11,9 +11,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // topicLayout lists the keys under which a tool declares a topic. Of each list, the first key that is present is read.
@@ -57,8 +58,8 @@ func (l topicLayout) describes(n *yaml.Node) bool {
 
 // isTopicSetting reports whether key is a topic setting that has another name on the broker.
 func isTopicSetting(key string) bool {
-	row, synonym, ok := calc.SettingOf(key)
-	return ok && synonym == nil && !row.Own && row.Group != calc.Records && !kafkaconf.IsBrokerSetting(key)
+	row, synonym, ok := core.SettingOf(key)
+	return ok && synonym == nil && !row.Own && row.Group != core.Records && !kafkaconf.IsBrokerSetting(key)
 }
 
 // topic reads a topic's declaration. name is the node that names the topic unless the declaration does.
@@ -133,10 +134,10 @@ func (f *file) withoutCounts(topic string, settings []kafkaconf.Setting) []kafka
 	})
 }
 
-var durationUnits = map[string]calc.Millis{".seconds": calc.Second, ".minutes": calc.Minute, ".hours": calc.Hour, ".days": calc.Day}
+var durationUnits = map[string]units.Millis{".seconds": units.Second, ".minutes": units.Minute, ".hours": units.Hour, ".days": units.Day}
 
 // durationField returns the setting that a dotted name such as local.retention.hours stands for, or "", and its unit.
-func durationField(name string) (setting string, unit calc.Millis) {
+func durationField(name string) (setting string, unit units.Millis) {
 	suffix := path.Ext(name)
 	if setting = strings.TrimSuffix(name, suffix) + ".ms"; durationUnits[suffix] == 0 || !isTopicSetting(setting) {
 		return "", 0
@@ -223,7 +224,7 @@ func (f *file) topicctl(root *yaml.Node) {
 		if slices.ContainsFunc(t.Settings, func(s kafkaconf.Setting) bool { return s.Key == "retention.ms" }) {
 			f.warn(kafkaconf.Incomplete, n.Line, "retentionMinutes is not applied; topicctl rejects a topic that also sets retention.ms")
 		} else {
-			t.Settings = append(t.Settings, f.duration(t.Name, "retention.ms", n, calc.Minute)...)
+			t.Settings = append(t.Settings, f.duration(t.Name, "retention.ms", n, units.Minute)...)
 		}
 	}
 	f.belongsTo(text(child(root, "meta", "cluster")))
@@ -232,7 +233,7 @@ func (f *file) topicctl(root *yaml.Node) {
 
 // duration converts a number of units to a setting in milliseconds. A negative number is a marker: -1 means unlimited,
 // and -2 makes the local retention that of the topic.
-func (f *file) duration(topic, key string, n *yaml.Node, unit calc.Millis) []kafkaconf.Setting {
+func (f *file) duration(topic, key string, n *yaml.Node, unit units.Millis) []kafkaconf.Setting {
 	if n = f.use(n); n == nil {
 		return nil
 	}

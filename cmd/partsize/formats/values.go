@@ -9,9 +9,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // spelling converts a tool's key and value to Kafka's.
@@ -139,8 +140,8 @@ func (f *file) setting(topic string, key, value *yaml.Node, spell spelling) (s k
 
 // affectsStorage reports whether an unresolved value of a key must prevent an answer.
 func (f *file) affectsStorage(key string) bool {
-	if row, _, ok := calc.SettingOf(key); ok {
-		return row.Group != calc.NoEffect
+	if row, _, ok := core.SettingOf(key); ok {
+		return row.Group != core.NoEffect
 	}
 	return f.set.options.Names[key] != ""
 }
@@ -242,7 +243,7 @@ func (f *file) volume(size, id *yaml.Node) []inventory.Volume {
 var quantityPattern = regexp.MustCompile(`^(\d{1,19}(?:\.\d{1,9})?(?:[eE]\+?\d\d?)?) ?(?:([kKMGTP])(i?)B?)?$`)
 
 // quantity parses a size as Kubernetes writes it: 20Gi, 1.5T or 1e12.
-func quantity(text string) (calc.Bytes, bool) {
+func quantity(text string) (units.Bytes, bool) {
 	m := quantityPattern.FindStringSubmatch(strings.TrimSpace(text))
 	if m == nil {
 		return 0, false
@@ -258,7 +259,7 @@ func quantity(text string) (calc.Bytes, bool) {
 		}
 	}
 	bytes := new(big.Int).Quo(size.Num(), size.Denom())
-	return calc.Bytes(bytes.Int64()), bytes.IsInt64() && bytes.Sign() > 0
+	return units.Bytes(bytes.Int64()), bytes.IsInt64() && bytes.Sign() > 0
 }
 
 var versionNumber = regexp.MustCompile(`^\d+\.\d+(?:\.\d+)?`)

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestOneAnswerSettlesEveryAmbiguousNumber(t *testing.T) {
@@ -26,8 +26,8 @@ func TestOneAnswerSettlesEveryAmbiguousNumber(t *testing.T) {
 		read()
 		for i, row := range r.Table.Rows {
 			assert.Equal(t, -1, flaggedCell(row), row.Name)
-			expected, _ := calc.ParseRate(want[i])
-			actual, _ := calc.ParseRate(row.Settings[0].Value)
+			expected, _ := units.ParseRate(want[i])
+			actual, _ := units.ParseRate(row.Settings[0].Value)
 			assert.Equal(t, expected.Text(), actual.Text(), row.Name)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
@@ -35,19 +35,19 @@ func shuffled[T any](r *rand.Rand, values []T) []T {
 // linkKeys returns every setting and option that a link can hold.
 func linkKeys() []string {
 	keys := append(link.OptionKeys(), view.UsedKey)
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		keys = append(keys, row.Key)
 	}
 	return slices.Compact(slices.Sorted(slices.Values(keys)))
 }
 
 // valuesOfKinds are plausible values, which keep a simulation short.
-var valuesOfKinds = map[calc.Kind][]string{
-	calc.KindSize: {"200MB", "2 GiB", "900GB", "4TB"}, calc.KindDuration: {"2d", "6 h", "10min", "40d"}, calc.KindShift: {"-2h", "8h"},
-	calc.KindCount: {"2", "3", "6", "60", "150"}, calc.KindFlag: {"true", "false"}, calc.KindRate: {"300kB/s", "20 GB/day", "3MB/s"},
-	calc.KindRatio: {"2:1"}, calc.KindFraction: {"0.4"}, calc.KindVersion: {"3.9.1"}, calc.KindLength: {"200B"}, calc.KindHeaders: {"8:16"},
-	calc.KindWeights: {"50,150", "100,100,100,100,100,50,50"}, calc.KindPercent: {"3%"}, calc.KindSeries: {"0:20kB/s, 1d:40kB/s"},
-	calc.KindSteps: {"2d retention.ms=1d"}, calc.KindText: {"zipf", "orders", "3.0", "*", "AAAAAAAAAAAAAAAAAAAAAQ"},
+var valuesOfKinds = map[core.Kind][]string{
+	core.KindSize: {"200MB", "2 GiB", "900GB", "4TB"}, core.KindDuration: {"2d", "6 h", "10min", "40d"}, core.KindShift: {"-2h", "8h"},
+	core.KindCount: {"2", "3", "6", "60", "150"}, core.KindFlag: {"true", "false"}, core.KindRate: {"300kB/s", "20 GB/day", "3MB/s"},
+	core.KindRatio: {"2:1"}, core.KindFraction: {"0.4"}, core.KindVersion: {"3.9.1"}, core.KindLength: {"200B"}, core.KindHeaders: {"8:16"},
+	core.KindWeights: {"50,150", "100,100,100,100,100,50,50"}, core.KindPercent: {"3%"}, core.KindSeries: {"0:20kB/s, 1d:40kB/s"},
+	core.KindSteps: {"2d retention.ms=1d"}, core.KindText: {"zipf", "orders", "3.0", "*", "AAAAAAAAAAAAAAAAAAAAAQ"},
 }
 
 // valuesOfOptions are tried for a key that has no kind, until the plan has an answer.
@@ -58,7 +58,7 @@ var valuesOfOptions = []string{
 
 // valuesOf returns the texts to try for a key.
 func valuesOf(key string) []string {
-	if row, _, ok := calc.SettingOf(key); ok {
+	if row, _, ok := core.SettingOf(key); ok {
 		return slices.Concat(row.Words, valuesOfKinds[row.Kind], slices.DeleteFunc([]string{row.Default}, func(s string) bool { return s == "" }))
 	}
 	if option, ok := provider.OptionOf(key); ok && key != link.Plan {
@@ -104,7 +104,7 @@ func (p *planner) typeAll(row int, fields string) {
 func (p *planner) enterKeys(keys []string) {
 	previous := ""
 	for _, key := range p.enterTogether(keys) {
-		if row, _, _ := calc.SettingOf(key); row.Until != 0 {
+		if row, _, _ := core.SettingOf(key); row.Until != 0 {
 			p.enterKey("kafka.version", "")
 		}
 		if p.enterKey(key, "") || store.IsSetting(key) {

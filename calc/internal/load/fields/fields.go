@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -18,6 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 //text:no
@@ -42,7 +43,7 @@ type Field struct {
 
 // Split separates TOPIC:KEY. The topic may be "".
 func Split(name string) (topic, key string) {
-	if name == calc.MetadataTopicName+":retention.ms" || name == calc.MetadataTopicName+":retention" {
+	if name == core.MetadataTopicName+":retention.ms" || name == core.MetadataTopicName+":retention" {
 		return "", MetadataRetention
 	}
 	topic, key, _ = names.CutTopic(name)
@@ -117,7 +118,7 @@ func (form Form) validNames(wrong Field) string {
 
 //text:no
 var usualNames = map[string]string{
-	throughput: names.Throughput, "retention.ms": "retention", "replication.factor": "replicas", MetadataRetention: calc.MetadataTopicName + ":retention",
+	throughput: names.Throughput, "retention.ms": "retention", "replication.factor": "replicas", MetadataRetention: core.MetadataTopicName + ":retention",
 	planfile.DurationKey: cluster.ForKey, planfile.StartKey: cluster.InKey,
 }
 
@@ -190,7 +191,7 @@ func (form Form) valueOf(f Field) string {
 
 // defaultOf returns the value that a topic config inherits. Partsize's own settings have only examples.
 func defaultOf(key string, settings link.Pairs) string {
-	if row, synonym, known := calc.SettingOf(key); !known || row.Own || synonym != nil {
+	if row, synonym, known := core.SettingOf(key); !known || row.Own || synonym != nil {
 		return ""
 	}
 	return link.Input(settings).Get(key)
@@ -199,13 +200,13 @@ func defaultOf(key string, settings link.Pairs) string {
 // Readable gives a unit to the milliseconds or bytes that a file has.
 func Readable(key, value string) string {
 	n, err := strconv.ParseInt(value, 10, 64)
-	row, synonym, _ := calc.SettingOf(key)
+	row, synonym, _ := core.SettingOf(key)
 	switch {
 	case err != nil || n <= 0 || synonym != nil:
-	case row.Kind == calc.KindDuration:
-		return calc.Millis(n).Text()
-	case row.Kind == calc.KindSize:
-		return calc.Bytes(n).ShortText()
+	case row.Kind == core.KindDuration:
+		return units.Millis(n).Text()
+	case row.Kind == core.KindSize:
+		return units.Bytes(n).ShortText()
 	}
 	return value
 }

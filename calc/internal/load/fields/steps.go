@@ -3,8 +3,8 @@ package fields
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Steps returns round values that leave more room than that of a field, the nearest first. It is nil for an input that no fix may
@@ -35,11 +35,11 @@ func Steps(f Field) (values []string) {
 const mostDays = 3650
 
 func hoursOf(text string) decimal {
-	time, err := calc.ParseMillis(text)
+	time, err := units.ParseMillis(text)
 	if err != nil || time < 0 {
 		return 24 * mostDays * one
 	}
-	return ratio(int64(time), int64(calc.Hour))
+	return ratio(int64(time), int64(units.Hour))
 }
 
 // wholeNumbers returns those between two bounds, but not more than a search needs.

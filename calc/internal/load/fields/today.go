@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -67,6 +67,6 @@ func ChangesMeasuredData(d planfile.Document, key string) bool {
 		return false
 	}
 	isMeasured := func(r planfile.Row) bool { return len(r.Settings.Only("topic.size", "partition.size")) > 0 }
-	_, synonym, _ := calc.SettingOf(key)
+	_, synonym, _ := core.SettingOf(key)
 	return hasRemainder(d) || (link.IsTopicSetting(key) || synonym != nil) && slices.ContainsFunc(d.Topics, isMeasured)
 }

@@ -6,11 +6,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Difference is a default of topics for which the properties files of some brokers have another value than Kafka reports. Without a
@@ -60,7 +61,7 @@ func (d Difference) Lost() string {
 
 // Restoring returns the line of a properties file that keeps the reported value. Its unit wins over the others.
 func (d Difference) Restoring() string {
-	row, _, _ := calc.SettingOf(d.Key)
+	row, _, _ := core.SettingOf(d.Key)
 	return row.Inherits[0].Key + "=" + d.Other
 }
 
@@ -89,7 +90,7 @@ func (d Difference) Clause() string {
 
 // shown returns a value with its unit.
 func (d Difference) shown(value string) string {
-	row, _, _ := calc.SettingOf(d.Key)
+	row, _, _ := core.SettingOf(d.Key)
 	n, err := strconv.ParseInt(value, 10, 64)
 	switch {
 	case err != nil:
@@ -98,8 +99,8 @@ func (d Difference) shown(value string) string {
 		return "no local limit"
 	case n < 0:
 		return "no limit"
-	case row.Kind == calc.KindSize:
-		return format.Binary.Size(calc.Bytes(n))
+	case row.Kind == core.KindSize:
+		return format.Binary.Size(units.Bytes(n))
 	}
-	return format.Duration(calc.Millis(n))
+	return format.Duration(units.Millis(n))
 }

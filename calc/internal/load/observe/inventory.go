@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
@@ -63,7 +63,7 @@ func (b *builder) addTopic(from *inventory.Topic) {
 	}
 	for _, s := range from.Settings {
 		// min.insync.replicas does not affect disk usage, but a scan checks it before it suggests removing a replica.
-		if row, _, _ := calc.SettingOf(s.Key); row.Group == calc.NoEffect && s.Key != "min.insync.replicas" {
+		if row, _, _ := core.SettingOf(s.Key); row.Group == core.NoEffect && s.Key != "min.insync.replicas" {
 			continue
 		}
 		// An inherited value is stored once for all topics, unless an earlier topic has inherited another one.
@@ -127,9 +127,9 @@ func (b *builder) addBrokerConfig(inv *inventory.Inventory, options inventory.Op
 	}
 	effective := kafkaconf.Assemble(kafkaconf.FormatProperties, settings, nil, kafkaconf.Options{Version: options.Version}).Read.Effective
 	for _, key := range slices.Sorted(maps.Keys(effective)) {
-		row, _, _ := calc.SettingOf(key)
+		row, _, _ := core.SettingOf(key)
 		_, shown := b.TopicDefaults[key]
-		isSet := func(s calc.Synonym) bool { _, ok := b.BrokerDefaults[s.Key]; return ok }
+		isSet := func(s core.Synonym) bool { _, ok := b.BrokerDefaults[s.Key]; return ok }
 		if !shown && slices.ContainsFunc(row.Inherits, isSet) {
 			b.TopicDefaults[key] = effective[key].String()
 		}

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the sizes that Kafka has reported to collect.sh after its listing, also in a saved plan.
 
 // laterSizes are those of one broker's replicas.
-type laterSizes map[partitionName]*calc.Bytes
+type laterSizes map[partitionName]*units.Bytes
 
 // storedLaterSize matches the line of an extract with a topic, a partition and that size.
 var storedLaterSize = regexp.MustCompile(`^later (\S+) (\d{1,9}) (\d{1,18})$`) //text:no
@@ -24,7 +24,7 @@ func (sizes laterSizes) read(line string) bool {
 	}
 	id, _ := strconv.ParseInt(m[2], 10, 32) // the pattern limits both numbers
 	size, _ := strconv.ParseInt(m[3], 10, 64)
-	sizes[partitionName{m[1], int32(id)}] = new(calc.Bytes(size))
+	sizes[partitionName{m[1], int32(id)}] = new(units.Bytes(size))
 	return true
 }
 

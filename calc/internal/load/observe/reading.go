@@ -7,12 +7,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/paste"
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the state of each output while the files are read for one question. An output that cannot be read costs only
@@ -47,7 +47,7 @@ func (r *reading) read(fallback bool, options inventory.Options, read Reader) *i
 
 // parsedInputs is the inventory of the inputs, before a reading has added to it.
 type parsedInputs struct {
-	version calc.Version
+	version units.Version
 	inv     *inventory.Inventory
 }
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/shell"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads the outputs of collect.sh, and chooses the one that counts for each broker.
@@ -103,7 +104,7 @@ func (s *script) addLaterSizes() {
 	sizes := laterSizes{}
 	for _, size := range reported.Read.Sizes {
 		if size.Broker != nil && *size.Broker == *s.ID && !size.Future {
-			sizes[partitionName{size.Topic, size.Partition}] = new(calc.Bytes(size.Size))
+			sizes[partitionName{size.Topic, size.Partition}] = new(units.Bytes(size.Size))
 		}
 	}
 	s.out.listing.setLaterSizes(sizes)
@@ -220,7 +221,7 @@ func (s *script) whyIncomplete() string {
 	for _, f := range s.failures {
 		if step, matters := subjects[f.Step]; matters {
 			failure := strings.TrimSpace(step+" "+f.Subject) + ": " + f.Detail
-			return fmt.Sprintf("collect.sh has failed at %s", calc.Printable(textfmt.Clip(failure, 300)))
+			return fmt.Sprintf("collect.sh has failed at %s", core.Printable(textfmt.Clip(failure, 300)))
 		}
 	}
 	switch {

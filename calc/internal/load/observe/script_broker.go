@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -135,7 +135,7 @@ func (r *reading) hasAnswered(id int32, since units.Millis, b *builder) bool {
 // describeUnusedFile returns the problem of a file for which [collected.File.MayBeUnused] holds.
 func (s *script) describeUnusedFile() string {
 	return fmt.Sprintf("collect.sh found no Kafka process, and no replica in the log directories of %s; "+
-		`to name another properties file, replace "sh" with "sh -s -- FILE"`, calc.Printable(textfmt.Clip(s.Properties, 300)))
+		`to name another properties file, replace "sh" with "sh -s -- FILE"`, core.Printable(textfmt.Clip(s.Properties, 300)))
 }
 
 // addRacks gives the brokers their racks, if the files show all of them. A broker without one would count as being in a rack of its own.
@@ -207,9 +207,9 @@ func (s *script) settingsByKey() map[string]string {
 // valueInEffect returns the value that a key of the properties file stands for, so that an omitted key equals its default, and
 // log.retention.hours=1 equals log.retention.minutes=60. A value that cannot be read stays as it is.
 func (s *script) valueInEffect(key string) string {
-	var in calc.Input
+	var in core.Input
 	text := s.Setting(key)
-	row, _, known := calc.SettingOf(key)
+	row, _, known := core.SettingOf(key)
 	if !known || text != "" && in.Set(key, text) != nil {
 		return text
 	}

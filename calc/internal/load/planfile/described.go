@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -195,7 +195,7 @@ func (s *description) file(shared link.Pairs) []byte {
 	}
 	var head object
 	head.add("format", quoted(cluster.Format))
-	head.addPairs("settings", slices.DeleteFunc(slices.Clone(shared), func(p calc.Pair) bool {
+	head.addPairs("settings", slices.DeleteFunc(slices.Clone(shared), func(p core.Pair) bool {
 		return !link.IsTopicSetting(p.Key) || slices.Contains(keysOf(topicFields), p.Key)
 	}))
 	var b strings.Builder

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -20,10 +20,10 @@ const DurationKey = "throughput.for"
 const StartKey = "throughput.in"
 
 // WithoutDurations returns a plan without [DurationKey], and its values as the settings of a command.
-func WithoutDurations(d Document) (_ Document, durations []calc.Pair) {
+func WithoutDurations(d Document) (_ Document, durations []core.Pair) {
 	cut := func(topic string, settings link.Pairs) link.Pairs {
 		if value := strings.TrimSpace(settings.Get(DurationKey)); value != "" {
-			durations = append(durations, calc.Pair{Key: names.WithTopic(topic, cluster.ForKey), Value: value})
+			durations = append(durations, core.Pair{Key: names.WithTopic(topic, cluster.ForKey), Value: value})
 		}
 		if !names.HasKey(settings, DurationKey) {
 			return settings

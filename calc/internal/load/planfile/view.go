@@ -4,8 +4,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // View returns the value of [link.View] that says what the plan asks: [link.SizingView] solves for something,
@@ -29,9 +29,9 @@ func FollowsDisks(d Document) bool {
 
 // DiskSizes reads a size per broker, such as "2TB, 2TB, 4TB". It returns nil for any other text. Each size needs a unit, so
 // that 1,500GB is no list.
-func DiskSizes(list string) (sizes []calc.Bytes) {
+func DiskSizes(list string) (sizes []units.Bytes) {
 	for item := range strings.SplitSeq(list, ",") {
-		size, err := calc.ParseBytes(item)
+		size, err := units.ParseBytes(item)
 		if err != nil || size <= 0 || !strings.ContainsFunc(item, unicode.IsLetter) {
 			return nil
 		}

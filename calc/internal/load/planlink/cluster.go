@@ -3,7 +3,7 @@ package planlink
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -17,7 +17,7 @@ type Cluster struct {
 	Description *cluster.Description // without the files; incomplete if there are problems
 	Problems    []scenario.FormProblem
 	Warnings    []string
-	Assumed     []calc.Assumption
+	Assumed     []core.Assumption
 	Decimal     bool // sizes are shown in TB and not in TiB, as the disk size was entered
 }
 

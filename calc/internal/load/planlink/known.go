@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -46,7 +46,7 @@ func Sanitize(state link.State) link.State {
 }
 
 // sanitizedValue returns the value of a known key without the unknown keys inside it.
-func sanitizedValue(p calc.Pair) string {
+func sanitizedValue(p core.Pair) string {
 	if list := link.ListOf(p.Key); list != nil {
 		return sanitizedTopics(list, p.Value)
 	}
@@ -59,7 +59,7 @@ func sanitizedValue(p calc.Pair) string {
 		return sanitizedLink(p.Value, IsKnown)
 	case typedOption:
 		return sanitizedLink(p.Value, func(entry string) bool {
-			_, key, _ := splitTyped(calc.Pair{Key: entry})
+			_, key, _ := splitTyped(core.Pair{Key: entry})
 			return IsKnown(key)
 		})
 	case link.AskSet, link.AskCreate, link.Change:
@@ -73,14 +73,14 @@ func sanitizedLink(fragment string, isKnown func(key string) bool) string {
 	var kept link.Pairs
 	for _, p := range link.Decode(fragment) {
 		if isKnown(p.Key) || hasUsualName(p) {
-			kept = append(kept, calc.Pair{Key: p.Key, Value: sanitizedValue(p)})
+			kept = append(kept, core.Pair{Key: p.Key, Value: sanitizedValue(p)})
 		}
 	}
 	return link.Encode(kept)
 }
 
 // hasUsualName reports whether a pair is a setting as people write it, such as rf=3.
-func hasUsualName(p calc.Pair) bool {
+func hasUsualName(p core.Pair) bool {
 	_, err := link.ReadSetting(p.Key, p.Value)
 	return err == nil
 }

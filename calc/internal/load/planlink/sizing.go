@@ -3,7 +3,7 @@ package planlink
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/link"
@@ -25,13 +25,13 @@ func ReadSizing(settings, options link.Pairs) Sizing {
 	q := Sizing{Input: scenario.Input{}.WithDocument(d)}
 	q.FieldOfLink = fieldsOf(state, d)
 
-	main, _ := calc.NewScenario(state.Settings)
+	main, _ := core.NewScenario(state.Settings)
 	_, isLimited := limit.OfReplica(main.Log())
 	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
 		(d.Question == "disk" || d.Question == "brokers")
 	if q.Example {
-		q.Settings = append(q.Settings, calc.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
-		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a calc.Assumption) bool { return a.Key != "produce" })
+		q.Settings = append(q.Settings, core.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
+		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
 	}
 	return q
 }

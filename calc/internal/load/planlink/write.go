@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
@@ -16,7 +16,7 @@ func Write(d planfile.Document) link.State {
 	if len(d.Topics) == 0 {
 		d.Topics = []planfile.Row{{}}
 	}
-	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p calc.Pair) bool { return !isTopicSetting(p) })
+	forAll := slices.DeleteFunc(slices.Clone(d.Cluster), func(p core.Pair) bool { return !isTopicSetting(p) })
 	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
 	rates.Topics = withoutOptions(rates.Topics)
 	if d.Baseline != nil {
@@ -51,7 +51,7 @@ func withoutOptions(rows []planfile.Row) []planfile.Row {
 	return rows
 }
 
-func isOption(p calc.Pair) bool { return link.IsOption(p.Key) }
+func isOption(p core.Pair) bool { return link.IsOption(p.Key) }
 
 // baselineOf returns the value of [BaselineOption], or "".
 func baselineOf(d planfile.Document) string {

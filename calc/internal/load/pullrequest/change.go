@@ -7,7 +7,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Change is a cluster before and after its files change. After is what their tools leave behind.
@@ -212,7 +213,7 @@ func (s *side) removeSettings(before *side) {
 // changesDefault reports whether a listed config is the brokers' old default, and the change alters that. kafka-topics.sh prints
 // such a default like an override, unless the brokers have it in hours or minutes.
 func (s *side) changesDefault(before *side, v inventory.Setting) bool {
-	row, _, _ := calc.SettingOf(v.Key)
+	row, _, _ := core.SettingOf(v.Key)
 	if v.Origin != kafkaconf.OriginUnclear || len(row.Inherits) == 0 {
 		return false
 	}
@@ -244,7 +245,7 @@ func (s *side) repartition(before *side) {
 		broker int32
 		path   string
 	}
-	unlisted := map[dirID]calc.Bytes{}
+	unlisted := map[dirID]units.Bytes{}
 	for _, size := range inv.Sizes {
 		if changed[size.Topic] && size.Broker != nil {
 			unlisted[dirID{*size.Broker, size.Dir}] += size.Bytes
@@ -265,13 +266,13 @@ func (s *side) dropSettingsOfMissingTopics(other *side) {
 		return
 	}
 	own, others := s.TopicNames(), other.TopicNames()
-	s.Settings = without(s.Settings, func(p calc.Pair) bool {
+	s.Settings = without(s.Settings, func(p core.Pair) bool {
 		name := names.TopicOf(p.Key)
 		return isForOneTopic(p) && !own[name] && others[name]
 	})
 }
 
-func isForOneTopic(p calc.Pair) bool { return names.HasTopic(p.Key) }
+func isForOneTopic(p core.Pair) bool { return names.HasTopic(p.Key) }
 
 // existing returns the topics of a side's cluster that exist on that side. The common input may also mention topics that
 // the change adds or deletes.

@@ -9,12 +9,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file accounts for the changed fields that no reader applies. Each is harmless, or a gap.
@@ -176,7 +177,7 @@ func pathText(path []string) string {
 }
 
 // shown prepares a name from a file for a message.
-func shown(name string) string { return textfmt.Clip(calc.Printable(kafkaconf.Redact(name)), 100) }
+func shown(name string) string { return textfmt.Clip(core.Printable(kafkaconf.Redact(name)), 100) }
 
 // serviceChanges returns a gap if the change selects another managed service, plan or capacity. Those have limits of their own.
 func serviceChanges(before, after *inventory.Inventory) []gap.Gap {
@@ -197,8 +198,8 @@ func serviceChanges(before, after *inventory.Inventory) []gap.Gap {
 // reducedAutoscaling returns a gap if the change turns autoscaling off, lowers its maximum or starts it later. The disks may depend on it, even
 // if no topic changes.
 func reducedAutoscaling(before, after *scenario.Cluster) []gap.Gap {
-	valuesOf := func(c *scenario.Cluster) (most calc.Bytes, target int) {
-		most, _ = calc.ParseBytes(c.Service.Option("disk.max")) // both are 0 if they are not set
+	valuesOf := func(c *scenario.Cluster) (most units.Bytes, target int) {
+		most, _ = units.ParseBytes(c.Service.Option("disk.max")) // both are 0 if they are not set
 		target, _ = strconv.Atoi(c.Service.Option("auto.scaling.target"))
 		return most, target
 	}

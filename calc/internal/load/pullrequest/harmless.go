@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -149,7 +149,7 @@ func isHarmless(tool inventory.Tool, f fieldChange) bool {
 
 // isHarmlessSetting is [isHarmless] for a setting of a broker or a topic.
 func isHarmlessSetting(key string, f fieldChange) bool {
-	row, _, known := calc.SettingOf(scenario.KafkaKey(key))
+	row, _, known := core.SettingOf(scenario.KafkaKey(key))
 	has := func(values []string, value bool) bool {
 		return slices.ContainsFunc(values, func(v string) bool { return isBool(v, value) })
 	}
@@ -160,10 +160,10 @@ func isHarmlessSetting(key string, f fieldChange) bool {
 		return !has(f.now, false)
 	case row.Key == tieringKey: // there may be tiered topics that the files do not declare
 		return !has(f.old, true)
-	case known && row.Group == calc.Tiering && row.Broker: // only the metadata check applies some of them
+	case known && row.Group == core.Tiering && row.Broker: // only the metadata check applies some of them
 		return strings.HasPrefix(row.Key, "rlmm.config.")
 	case known:
-		return row.Followed || row.Group == calc.NoEffect || row.Key == "remote.log.delete.on.disable"
+		return row.Followed || row.Group == core.NoEffect || row.Key == "remote.log.delete.on.disable"
 	case growingSets[key]:
 		return f.old != nil && len(f.removedItems()) == 0
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -42,7 +42,7 @@ func subjectOf(topic, key string) subject {
 	if topic != "" {
 		return subject{topic: topic, key: key}
 	}
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	key = cmp.Or(row.Key, key)
 	return subject{key: key, name: "the default " + key}
 }
@@ -168,7 +168,7 @@ func resourceText(lines []string, first int) string {
 func brokerDefaults(broker map[string]kafkaconf.Value) map[string]inventory.Setting {
 	all := map[string]inventory.Setting{}
 	for key, v := range broker {
-		row, _, _ := calc.SettingOf(key)
+		row, _, _ := core.SettingOf(key)
 		if old, ok := all[row.Key]; scenario.AffectsSize(key) && (!ok || synonymRank(key) < synonymRank(old.Key)) {
 			all[row.Key] = inventory.Setting{Key: key, Value: key + "=" + v.String(), Place: inventory.Place{Line: v.Line()}}
 		}
@@ -178,8 +178,8 @@ func brokerDefaults(broker map[string]kafkaconf.Value) map[string]inventory.Sett
 
 // synonymRank returns 0 for the broker key that takes precedence over its synonyms, and more for the others.
 func synonymRank(key string) int {
-	if row, synonym, _ := calc.SettingOf(key); synonym != nil {
-		return slices.IndexFunc(row.Inherits, func(s calc.Synonym) bool { return s.Key == key })
+	if row, synonym, _ := core.SettingOf(key); synonym != nil {
+		return slices.IndexFunc(row.Inherits, func(s core.Synonym) bool { return s.Key == key })
 	}
 	return 0
 }
@@ -237,7 +237,7 @@ func (d definition) hiddenChange() (changed inventory.Setting, text string) {
 }
 
 // overridingKey returns the key of a setting that replaces the subject's value, or "". A broker's key replaces only a default.
-func (s subject) overridingKey(settings []calc.Pair) string {
+func (s subject) overridingKey(settings []core.Pair) string {
 	for _, p := range settings {
 		if s.key != "" && (p.Key == s.key || p.Key == s.topic+":"+s.key || subjectOf("", p.Key) == s) {
 			return p.Key
@@ -248,7 +248,7 @@ func (s subject) overridingKey(settings []calc.Pair) string {
 
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 // stays reports whether both sides declare a topic, or brokers if that is "", so that to add or remove a value is a change too.
-func overrides(all []definition, settings []calc.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
+func overrides(all []definition, settings []core.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
 	for _, d := range all {
 		i := firstOverridden(d.now)
 		changes := (d.old != nil && d.now != nil || stays(d.topic)) && d.changes()

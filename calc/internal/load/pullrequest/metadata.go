@@ -3,7 +3,7 @@ package pullrequest
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -34,7 +34,7 @@ func (c *Change) Metadata(wanted func() bool) MetadataChange {
 	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || names.HasKey(c.after.Settings, effect.MetadataRetention) {
 		return m
 	}
-	unchanged := c.after.With(nil, []calc.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)
+	unchanged := c.after.With(nil, []core.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)
 	if unchanged != nil && unchanged.Orphans {
 		m.After = unchanged
 		m.Gaps = []gap.Gap{{

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file applies a change of the pools to a running cluster. The merge alone keeps the brokers and log directories that
@@ -18,7 +18,7 @@ import (
 // is not Kafka's.
 func (s *side) resizeVolumes(before *side) {
 	inv, pools := s.Inventory, before.Inventory.Pools
-	type resize struct{ from, to calc.Bytes }
+	type resize struct{ from, to units.Bytes }
 	var all []resize
 	for i := range pools {
 		now := poolNamed(inv.Pools, pools[i].Name)
@@ -37,7 +37,7 @@ func (s *side) resizeVolumes(before *side) {
 			continue
 		}
 		// No file says which pool a broker belongs to, so its volume is the one whose size is nearest, or the one of those that stays smallest.
-		distance := func(r resize) calc.Bytes { return max(r.from-dir.Total, dir.Total-r.from) }
+		distance := func(r resize) units.Bytes { return max(r.from-dir.Total, dir.Total-r.from) }
 		r := slices.MinFunc(all, func(a, b resize) int { return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(a.to, b.to)) })
 		if r.from == r.to || r.from == 0 || r.to == 0 {
 			continue

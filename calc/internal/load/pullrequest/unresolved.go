@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -17,19 +17,19 @@ func settingFor(p inventory.Problem) string { return names.WithTopic(p.Topic, p.
 
 // fillUnresolved narrows each setting that supplies a value which only one side lacks, because on both sides it would hide the
 // change. It returns the settings that apply to both sides.
-func fillUnresolved(before, after *side) []calc.Pair {
+func fillUnresolved(before, after *side) []core.Pair {
 	open := slices.Concat(before.ownOpenKeys(after), after.ownOpenKeys(before))
-	filling := without(after.Settings, func(p calc.Pair) bool { return !slices.Contains(open, p.Key) })
-	common := without(after.Settings, func(p calc.Pair) bool { return slices.Contains(open, p.Key) })
+	filling := without(after.Settings, func(p core.Pair) bool { return !slices.Contains(open, p.Key) })
+	common := without(after.Settings, func(p core.Pair) bool { return slices.Contains(open, p.Key) })
 	for _, s := range []*side{before, after} {
 		s.Settings = slices.Clone(common)
 		for _, p := range s.Inventory.Problems {
 			if value := cmp.Or(link.Pairs(filling).Get(settingFor(p)), link.Pairs(filling).Get(p.Key)); value != "" && !names.HasKey(s.Settings, settingFor(p)) {
-				s.Settings = append(s.Settings, calc.Pair{Key: settingFor(p), Value: value})
+				s.Settings = append(s.Settings, core.Pair{Key: settingFor(p), Value: value})
 			}
 		}
 	}
-	return without(after.Settings, func(p calc.Pair) bool { return !slices.Contains(before.Settings, p) })
+	return without(after.Settings, func(p core.Pair) bool { return !slices.Contains(before.Settings, p) })
 }
 
 // ownOpenKeys returns the keys of the settings that can supply a value which the other side has resolved.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -17,24 +17,24 @@ import (
 type Ambiguity struct {
 	Text  string      // names it
 	Doubt string      // a clause with both meanings
-	Other []calc.Pair // the settings for the meaning that was not used
+	Other []core.Pair // the settings for the meaning that was not used
 
-	read calc.Pair // the setting that a typed value has become
+	read core.Pair // the setting that a typed value has become
 }
 
 // noteAmbiguity records a typed setting if its reading has another meaning. topic is "TOPIC:" or "".
-func (in *Input) noteAmbiguity(typed calc.Pair, topic string, r notation.Reading, doubt string) {
+func (in *Input) noteAmbiguity(typed core.Pair, topic string, r notation.Reading, doubt string) {
 	if other := r.OtherMeaning(); other.Key != "" {
 		in.words.ambiguous = append(slices.Clip(in.words.ambiguous), Ambiguity{
 			Text: textfmt.Shown(typed.Key) + "=" + textfmt.Shown(typed.Value), Doubt: doubt,
-			Other: []calc.Pair{{Key: topic + other.Key, Value: other.Value}}, read: calc.Pair{Key: topic + r.Key, Value: r.Value},
+			Other: []core.Pair{{Key: topic + other.Key, Value: other.Value}}, read: core.Pair{Key: topic + r.Key, Value: r.Value},
 		})
 	}
 }
 
 // indexIn returns the index of the setting that a typed value has become, or -1. A selected topic may have given it its name.
-func (a Ambiguity) indexIn(settings []calc.Pair) int {
-	return slices.IndexFunc(settings, func(p calc.Pair) bool {
+func (a Ambiguity) indexIn(settings []core.Pair) int {
+	return slices.IndexFunc(settings, func(p core.Pair) bool {
 		return p.Value == a.read.Value && (p.Key == a.read.Key || names.WithoutTopic(p.Key) == a.read.Key)
 	})
 }
@@ -52,7 +52,7 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 		if n.Kind != kafkaconf.TwoMeanings || names.HasKey(s.Settings, key, names.WithTopic(n.Subject, key)) {
 			continue
 		}
-		cells.Other = append(cells.Other, calc.Pair{Key: names.WithTopic(n.Subject, key), Value: value})
+		cells.Other = append(cells.Other, core.Pair{Key: names.WithTopic(n.Subject, key), Value: value})
 		if cells.Text = textfmt.Count(len(cells.Other), "value in the table", "values in the table"); cells.Doubt == "" {
 			cells.Doubt = n.Text
 		}
@@ -66,15 +66,15 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 // WithOtherMeaning returns the scenario in which a value has its other meaning, on each side of a change that has it.
 func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
 	if a.read.Key == "" {
-		return s.supposing(func(side *Scenario) []calc.Pair {
-			return without(a.Other, func(p calc.Pair) bool { return names.HasKey(side.Settings, p.Key, names.WithoutTopic(p.Key)) })
+		return s.supposing(func(side *Scenario) []core.Pair {
+			return without(a.Other, func(p core.Pair) bool { return names.HasKey(side.Settings, p.Key, names.WithoutTopic(p.Key)) })
 		})
 	}
-	return s.supposing(func(side *Scenario) []calc.Pair {
+	return s.supposing(func(side *Scenario) []core.Pair {
 		i := a.indexIn(side.Settings)
 		if i < 0 {
 			return nil
 		}
-		return []calc.Pair{{Key: names.TopicPrefix(side.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
+		return []core.Pair{{Key: names.TopicPrefix(side.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
 	})
 }

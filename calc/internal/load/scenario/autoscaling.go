@@ -4,10 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads the storage autoscaling of a service, for the questions that judge the disks.
@@ -22,7 +23,7 @@ const (
 type Autoscaling struct {
 	Rule   *provider.Rule // nil unless the plan can enlarge its disks
 	Keys   []string       // the options that the user or the files set
-	Most   calc.Bytes     // as specified, or 0
+	Most   units.Bytes    // as specified, or 0
 	Target int64
 }
 
@@ -35,7 +36,7 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	if there.Offer() == nil {
 		return a
 	}
-	r := there.requestFor(calc.Input{})
+	r := there.requestFor(core.Input{})
 	svc := Service{Offer: r.Service, Options: r.Given()}
 	if a.Rule = svc.AutoscalingRule(); a.Rule == nil {
 		return a
@@ -43,18 +44,18 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	a.Target = a.Rule.Staircase.Target
 	if text := svc.Option(MaxDiskKey); text != "" {
 		a.Keys = append(a.Keys, MaxDiskKey)
-		a.Most, _ = calc.ParseBytes(text) // the request has validated both values
+		a.Most, _ = units.ParseBytes(text) // the request has validated both values
 	}
 	if text := svc.Option(TargetKey); text != "" {
 		a.Keys = append(a.Keys, TargetKey)
-		share, _ := parseUsage(calc.Pair{}, text)
+		share, _ := parseUsage(core.Pair{}, text)
 		a.Target = share * 100 / Whole
 	}
 	return a
 }
 
 // Limit returns the maximum size that applies, or 0 if autoscaling is off, or if the service rejects its target.
-func (a Autoscaling) Limit() calc.Bytes {
+func (a Autoscaling) Limit() units.Bytes {
 	if a.Keys == nil || a.Target < a.Rule.Staircase.From || a.Target > a.Rule.Staircase.To {
 		return 0
 	}
@@ -62,15 +63,15 @@ func (a Autoscaling) Limit() calc.Bytes {
 }
 
 // Assumed returns the maximum or the target if only the other one is specified, and otherwise nil.
-func (a Autoscaling) Assumed() []calc.Assumption {
+func (a Autoscaling) Assumed() []core.Assumption {
 	switch {
 	case a.Limit() == 0:
 	case a.Most == 0:
 		const why = "Only the target of autoscaling is specified. This is the largest disk that the service sells."
-		return []calc.Assumption{{Key: MaxDiskKey, Value: a.Limit().Text(), Why: why}}
+		return []core.Assumption{{Key: MaxDiskKey, Value: a.Limit().Text(), Why: why}}
 	case !slices.Contains(a.Keys, TargetKey):
 		const why = "Only the maximum of autoscaling is specified. Each policy has its own target, and a higher one leaves less room before a step."
-		return []calc.Assumption{{Key: TargetKey, Value: strconv.FormatInt(a.Target, 10), Why: why}}
+		return []core.Assumption{{Key: TargetKey, Value: strconv.FormatInt(a.Target, 10), Why: why}}
 	}
 	return nil
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/provider"
@@ -76,6 +76,6 @@ func (s *Scenario) ManagesStorage(service string) bool {
 	if offer == nil {
 		return false
 	}
-	request := there.requestFor(calc.Input{})
+	request := there.requestFor(core.Input{})
 	return offer.AlwaysTiered || request.Limits().Scope == provider.NoStorage
 }

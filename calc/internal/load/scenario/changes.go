@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
@@ -16,7 +16,7 @@ import (
 // This file reads what only a change can say: a multiple of today's throughput, and a topic that the baseline lacks.
 
 // cutFactors separates the settings such as throughput=2x from the others. The result has them by topic, and that for all topics under "".
-func cutFactors(settings []calc.Pair) (rest []calc.Pair, factors map[string]cluster.Factor) {
+func cutFactors(settings []core.Pair) (rest []core.Pair, factors map[string]cluster.Factor) {
 	factors = map[string]cluster.Factor{}
 	for _, p := range settings {
 		name := names.WithoutTopic(p.Key)
@@ -30,7 +30,7 @@ func cutFactors(settings []calc.Pair) (rest []calc.Pair, factors map[string]clus
 }
 
 // readChanges notes the factors of a change, and the topics that it adds to a baseline. A throughput of its own replaces a topic's factor.
-func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors map[string]cluster.Factor) {
+func (in *Input) readChanges(baseline *Scenario, settings []core.Pair, factors map[string]cluster.Factor) {
 	all := map[string]cluster.Factor{}
 	maps.Copy(all, in.factors)
 	var named []string
@@ -57,14 +57,14 @@ func (in *Input) readChanges(baseline *Scenario, settings []calc.Pair, factors m
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
 		isMeant := !baseline.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
-		if !exists && isMeant && calc.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
+		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
 			in.added = append(slices.Clip(in.added), name)
 		}
 	}
 }
 
 // reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
-func (s *Scenario) reserving(settings []calc.Pair) (topics []string) {
+func (s *Scenario) reserving(settings []core.Pair) (topics []string) {
 	for _, p := range settings {
 		if name, isLimit := strings.CutSuffix(p.Key, ":retention.bytes"); isLimit && names.HasKey(settings, name+":partitions") {
 			topics = append(topics, name)
@@ -73,14 +73,14 @@ func (s *Scenario) reserving(settings []calc.Pair) (topics []string) {
 	if topics == nil || s.Offer() == nil {
 		return nil
 	}
-	if request := s.requestFor(calc.Input{}); request.Limits().Scope != provider.ReservedStorage {
+	if request := s.requestFor(core.Input{}); request.Limits().Scope != provider.ReservedStorage {
 		return nil
 	}
 	return topics
 }
 
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
-func (in *Input) rejectIncrements(changes []calc.Pair) {
+func (in *Input) rejectIncrements(changes []core.Pair) {
 	for _, p := range changes {
 		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Key)), p.Value) {
 			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
@@ -92,10 +92,10 @@ func (in *Input) rejectIncrements(changes []calc.Pair) {
 func (in *Input) AddedTopics() []string { return slices.Concat(in.newRows, in.added) }
 
 // Factors returns the multiples of today's throughput among the changes, as settings such as orders:throughput=2x.
-func (in *Input) Factors() (settings []calc.Pair) {
+func (in *Input) Factors() (settings []core.Pair) {
 	for _, name := range slices.Sorted(maps.Keys(in.factors)) {
 		if f := in.factors[name]; f.Num != f.Den {
-			settings = append(settings, calc.Pair{Key: names.WithTopic(name, "throughput"), Value: notation.FactorText(f.Num, f.Den)})
+			settings = append(settings, core.Pair{Key: names.WithTopic(name, "throughput"), Value: notation.FactorText(f.Num, f.Den)})
 		}
 	}
 	return settings
@@ -106,7 +106,7 @@ var describingToday = []string{"disk", "horizon", "kafka.version", "topic.keys",
 
 // AsComparison returns the command that compares the files of a scan with its what-ifs. files replaces those of the scenario, unless it is nil.
 func (s *Scenario) AsComparison(files []cluster.File) string {
-	var today, changes []calc.Pair
+	var today, changes []core.Pair
 	for _, p := range s.typed {
 		key := names.WithoutTopic(p.Key)
 		if r, _ := notation.Read(key, p.Value); r.Key != "" {
@@ -127,7 +127,7 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 }
 
 // commandLine returns a command of the CLI. The changes follow --with.
-func commandLine(command string, files []cluster.File, settings, changes []calc.Pair) string {
+func commandLine(command string, files []cluster.File, settings, changes []core.Pair) string {
 	words := []string{"partsize", command} //text:no
 	for _, f := range files {
 		words = append(words, quoting.Shell(f.Name))

@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Cluster is all topics and brokers of a scenario, with the defaults of its service.
@@ -20,8 +21,8 @@ type Cluster struct {
 	Goals
 	Service Service
 	// Typed are the user's settings, without the goals and the service's options.
-	Typed    []calc.Pair
-	Assumed  []calc.Assumption // by the caller, and about the service
+	Typed    []core.Pair
+	Assumed  []core.Assumption // by the caller, and about the service
 	Warnings []string
 	Notices  []inventory.Notice // about the files; they are the first of the warnings
 	Unused   []string           // as in [Review]
@@ -48,7 +49,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if s.Defaults != nil && s.Defaults.Problems != nil { // further problems would be consequences
 		return c, errors.Join(errs...)
 	}
-	var options []calc.Pair
+	var options []core.Pair
 	for _, p := range s.Settings {
 		_, isOption := provider.OptionOf(p.Key)
 		switch {
@@ -67,8 +68,8 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			errs = append(errs, Invalid(p, "applies only to a managed service", hint))
 		case isOption:
 			options = append(options, p)
-		case !notation.IsKey(p.Key) && !names.HasTopic(p.Key) && notation.Nearest(p.Key) != calc.NearestKey(strings.ToLower(p.Key)):
-			errs = append(errs, Invalid(p, calc.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
+		case !notation.IsKey(p.Key) && !names.HasTopic(p.Key) && notation.Nearest(p.Key) != core.NearestKey(strings.ToLower(p.Key)):
+			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
 		default:
 			c.Typed = append(c.Typed, p)
 		}
@@ -76,7 +77,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if c.Service.used = inventory.ServiceOptions; defaults {
 		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
 	}
-	m := s.mergeOrTake(without(c.Typed, func(p calc.Pair) bool { return slices.Contains(open, p.Key) }), o)
+	m := s.mergeOrTake(without(c.Typed, func(p core.Pair) bool { return slices.Contains(open, p.Key) }), o)
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
 	warnings, err := m.Review()
@@ -101,7 +102,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 // completeFiles applies [Input.DirSize] and [Input.Feed].
 func (c *Cluster) completeFiles(dirSize, feed string) error {
 	if dirSize != "" {
-		size, err := calc.ParseBytes(dirSize)
+		size, err := units.ParseBytes(dirSize)
 		if err != nil {
 			return fmt.Errorf("size: %w", err)
 		}
@@ -110,7 +111,7 @@ func (c *Cluster) completeFiles(dirSize, feed string) error {
 	if feed == "" {
 		return nil
 	}
-	rate, err := calc.ParseRate(feed)
+	rate, err := units.ParseRate(feed)
 	if err == nil {
 		err = c.FeedPresent(rate)
 	}
@@ -127,7 +128,7 @@ func (c *Cluster) ShareStorage() {
 	switch {
 	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Brokers) > 0:
 		brokers := cluster.BrokersOf(c.Description)
-		c.Brokers = brokers.WithDisk(brokers.Disk() / calc.Bytes(len(c.Brokers))).Brokers
+		c.Brokers = brokers.WithDisk(brokers.Disk() / units.Bytes(len(c.Brokers))).Brokers
 		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))
 	case svc.Offer != nil && (!svc.PerBroker() || svc.Offer.AlwaysTiered):
 		c.Warnings = append(c.Warnings, fmt.Sprintf("%s manages the brokers' disks itself; the sizes are those that Apache Kafka would need", svc.Offer.Name))
@@ -143,7 +144,7 @@ func (svc *Service) useOwnSpace(s *Scenario, d *cluster.Description) {
 }
 
 // ArgumentText formats a problem with a flag or a file, without its hint.
-func ArgumentText(p *calc.FieldError) string {
+func ArgumentText(p *units.FieldError) string {
 	subject := strings.TrimSpace(p.Key + " " + p.Value)
 	if p.Value != "" && (p.Key == "--config" || p.Key == "--series") {
 		subject = p.Value
@@ -154,12 +155,12 @@ func ArgumentText(p *calc.FieldError) string {
 }
 
 // Invalid returns the problem of a setting.
-func Invalid(p calc.Pair, problem, hint string) error {
+func Invalid(p core.Pair, problem, hint string) error {
 	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Key}
 }
 
-func invalid(p calc.Pair, problem, hint string) *calc.FieldError {
-	return &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
+func invalid(p core.Pair, problem, hint string) *units.FieldError {
+	return &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
 }
 
 // InputError returns a problem that concerns a key as a whole.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -48,7 +48,7 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 // The change itself has the counts and the throughput.
 func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
 	for _, p := range slices.Concat(without(s.Settings, isTopicSetting), s.forAll) {
-		_, _, known := calc.SettingOf(p.Key)
+		_, _, known := core.SettingOf(p.Key)
 		if known && !cluster.OwnKey(p.Key) && !slices.Contains(cluster.SizeKeys, p.Key) && p.Key != "seed" {
 			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
 		}

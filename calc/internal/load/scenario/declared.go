@@ -3,7 +3,7 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -59,8 +59,8 @@ func (d Declarations) Sets(topic, key string) bool {
 
 // AffectsSize reports whether a key is that of a simulated setting.
 func AffectsSize(key string) bool {
-	row, _, ok := calc.SettingOf(key)
-	return ok && row.Followed && row.Group != calc.NoEffect
+	row, _, ok := core.SettingOf(key)
+	return ok && row.Followed && row.Group != core.NoEffect
 }
 
 // editing returns a copy of the scenario whose inventory, with its list of topics, may be changed.

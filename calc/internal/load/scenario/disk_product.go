@@ -7,12 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file remembers that a disk size was a product such as 4x1TB.
@@ -32,7 +33,7 @@ func (p DiskProduct) Text() string { return strconv.Itoa(p.Count) + "x" + p.Each
 // productOfLogDir returns the size of a log directory as a product, if it is one.
 func productOfLogDir(text string) DiskProduct {
 	count, each := notation.Disks(text)
-	total, _ := calc.ParseBytes(text) // the merge reports an invalid size
+	total, _ := units.ParseBytes(text) // the merge reports an invalid size
 	return DiskProduct{Count: count, Each: each, Total: total.ShortText(), OfLogDir: true}
 }
 
@@ -93,7 +94,7 @@ func (s *Scenario) checkDiskCount() {
 	if s.AddDir != "" {
 		hint = fmt.Sprintf("write disk=%s, without the disk of add_dir, which then has %s too", each, p.Each)
 	}
-	problem := invalid(calc.Pair{Key: "disk", Value: p.Text()}, fmt.Sprintf("has %d disks, but log.dirs has %d", p.Count, dirs), hint)
+	problem := invalid(core.Pair{Key: "disk", Value: p.Text()}, fmt.Sprintf("has %d disks, but log.dirs has %d", p.Count, dirs), hint)
 	s.unreadable = append(slices.Clip(s.unreadable), problem)
 	s.InvalidGoals = append(s.InvalidGoals, problem)
 }
@@ -107,13 +108,13 @@ func splitList(text string) []string {
 func isSizeList(text string) bool {
 	items := splitList(text)
 	return len(items) > 1 && !slices.ContainsFunc(items, func(item string) bool {
-		size, _ := calc.ParseBytes(item) // 0 if it is invalid
-		return size < calc.MiB
+		size, _ := units.ParseBytes(item) // 0 if it is invalid
+		return size < units.MiB
 	})
 }
 
 // sizesBelongToPaths returns the problem of a disk setting that is a list of sizes. Its hint has the user's paths if there are as many.
-func sizesBelongToPaths(disk calc.Pair, logDirs string) *calc.FieldError {
+func sizesBelongToPaths(disk core.Pair, logDirs string) *units.FieldError {
 	logDirs, _ = cluster.CutDirSizes(logDirs)
 	paths, sizes := splitList(logDirs), splitList(disk.Value)
 	var sized []string
@@ -125,16 +126,16 @@ func sizesBelongToPaths(disk calc.Pair, logDirs string) *calc.FieldError {
 		sized = append(sized, strings.ReplaceAll(path+":"+size, " ", ""))
 	}
 	smallest := slices.MinFunc(sizes, func(a, b string) int {
-		x, _ := calc.ParseBytes(a) // the list has only sizes
-		y, _ := calc.ParseBytes(b)
+		x, _ := units.ParseBytes(a) // the list has only sizes
+		y, _ := units.ParseBytes(b)
 		return cmp.Compare(x, y)
 	})
 	return invalid(disk, "has several sizes", fmt.Sprintf("if each broker has all these disks, remove it, and write log.dirs=%s; if the brokers differ, use the smallest, disk=%s",
-		calc.Printable(strings.Join(sized, ",")), calc.Printable(strings.ReplaceAll(smallest, " ", ""))))
+		core.Printable(strings.Join(sized, ",")), core.Printable(strings.ReplaceAll(smallest, " ", ""))))
 }
 
 // withDisksCountedOnce returns some settings with the size of one disk, if the product and volumes state the same number.
-func (s *Scenario) withDisksCountedOnce(settings []calc.Pair) []calc.Pair {
+func (s *Scenario) withDisksCountedOnce(settings []core.Pair) []core.Pair {
 	if p := s.diskProduct(); p.Count > 0 && p.Count == countOf(valueOf(settings, "volumes")) && names.HasKey(settings, "disk") {
 		return link.Pairs(settings).With("disk", p.Each)
 	}
@@ -178,8 +179,8 @@ func (s *Scenario) DividedDisk(d *cluster.Description) (p DiskProduct, ok bool) 
 }
 
 // Settings returns those that make each disk of the product a volume.
-func (p DiskProduct) Settings() []calc.Pair {
-	return []calc.Pair{{Key: "disk", Value: p.Each}, {Key: "volumes", Value: strconv.Itoa(p.Volumes)}}
+func (p DiskProduct) Settings() []core.Pair {
+	return []core.Pair{{Key: "disk", Value: p.Each}, {Key: "volumes", Value: strconv.Itoa(p.Volumes)}}
 }
 
 // OnSeparateDisks returns the scenario with the same replicas on the disks of [Scenario.OneVolume], if there is such a product.
@@ -197,7 +198,7 @@ func (s *Scenario) OnSeparateDisks() *Scenario {
 		in.separateUsedDisks()
 		in.Settings = slices.Concat(link.Pairs(in.Settings).Without("disk", "volumes", "log.dirs"), p.Settings())
 		if names.HasKey(s.Settings, "log.dirs") { // the steps of a plan name their paths
-			in.Settings = append(in.Settings, calc.Pair{Key: "log.dirs", Value: strconv.Itoa(p.Volumes)})
+			in.Settings = append(in.Settings, core.Pair{Key: "log.dirs", Value: strconv.Itoa(p.Volumes)})
 		}
 	})
 	if s.base != nil && separate.used.size != s.used.size { // the sizes were measured there

@@ -5,16 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // IsDirSize reports whether a key is BROKER:PATH:disk, the size of one log directory.
 func IsDirSize(key string) bool { return strings.HasSuffix(key, ":disk") && strings.Contains(key, "/") }
 
 // resizeDirs applies such settings to a cluster.
-func resizeDirs(d *cluster.Description, settings []calc.Pair) (problems []*cluster.Problem) {
-	sizes := map[string]*calc.Bytes{}
+func resizeDirs(d *cluster.Description, settings []core.Pair) (problems []*cluster.Problem) {
+	sizes := map[string]*units.Bytes{}
 	for i, b := range d.Brokers {
 		d.Brokers[i].Dirs = slices.Clone(b.Dirs)
 		for k, dir := range b.Dirs {
@@ -22,11 +23,11 @@ func resizeDirs(d *cluster.Description, settings []calc.Pair) (problems []*clust
 		}
 	}
 	for _, p := range settings {
-		problem := &calc.FieldError{Key: p.Key, Value: p.Value}
-		switch size, err := calc.ParseBytes(p.Value); {
+		problem := &units.FieldError{Key: p.Key, Value: p.Value}
+		switch size, err := units.ParseBytes(p.Value); {
 		case sizes[p.Key] == nil:
 			problem.Problem = "no such log directory; name it as BROKER:PATH"
-		case err != nil || size < calc.MiB:
+		case err != nil || size < units.MiB:
 			problem.Problem = "is not the size of a disk; specify one with a unit, such as 2TiB"
 		default:
 			*sizes[p.Key] = size
@@ -39,10 +40,10 @@ func resizeDirs(d *cluster.Description, settings []calc.Pair) (problems []*clust
 
 // PathsWithoutSizes returns the setting that must accompany a new value of disk, because sizes in log.dirs would win over it. It is
 // nil if there are none.
-func (s *Scenario) PathsWithoutSizes() []calc.Pair {
+func (s *Scenario) PathsWithoutSizes() []core.Pair {
 	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
 	if sizes == nil {
 		return nil
 	}
-	return []calc.Pair{{Key: "log.dirs", Value: paths}}
+	return []core.Pair{{Key: "log.dirs", Value: paths}}
 }

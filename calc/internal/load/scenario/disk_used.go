@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads how full the fullest disk is today. A remainder tops every disk up to that, beside the topics that the input describes. It is
@@ -27,11 +28,11 @@ const UsedKey = "disk.used"
 // diskUsage is what [UsedKey] has become. It is read once, so the data stays the same if a change has other disks.
 type diskUsage struct {
 	cluster.DiskUsage
-	share  int64      // its value, of [Whole]
-	bytes  calc.Bytes // its value, if that is a size
-	levels Levels     // its value, if that is a list; share is then the highest
-	disk   calc.Bytes // see [sizeOfEachDisk], or the storage of an instance
-	size   calc.Pair  // the setting with the size of the remainder
+	share  int64       // its value, of [Whole]
+	bytes  units.Bytes // its value, if that is a size
+	levels Levels      // its value, if that is a list; share is then the highest
+	disk   units.Bytes // see [sizeOfEachDisk], or the storage of an instance
+	size   core.Pair   // the setting with the size of the remainder
 	// isOfStartingSize reports that the value is a share, and that disk may be outdated; see [Scenario.startingSize].
 	isOfStartingSize bool
 	// joined is the number of disks that each log directory of today has, if its size is a product such as 4x1TB.
@@ -41,8 +42,8 @@ type diskUsage struct {
 	// exceedsReservation reports that today's topics reserve less than is in use, on a service that acts on reservations.
 	exceedsReservation bool
 	// rejected is the value if it could not be read, and problem the reason.
-	rejected calc.Pair
-	problem  *calc.FieldError
+	rejected core.Pair
+	problem  *units.FieldError
 	// typedTopics is the input's field from before the remainder. addsName reports that the remainder has added its name to the topics.
 	typedTopics typedTopics
 	addsName    bool
@@ -53,7 +54,7 @@ type diskUsage struct {
 
 	// mayBeNew is the problem of topics without a measured size, unless the input is today's cluster. excess is that of topics that store
 	// more than is in use. Both may be nil.
-	mayBeNew, excess *calc.FieldError
+	mayBeNew, excess *units.FieldError
 }
 
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
@@ -61,8 +62,8 @@ func (in *Input) DiskUsed() string { return in.used.Typed.Value }
 
 // UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
 // It is 0 without that setting, and for a share of disks that differ in size.
-func (in *Input) UsedBytes() calc.Bytes {
-	return cmp.Or(in.used.bytes, calc.Bytes(intmath.MulDiv(int64(in.used.disk), in.used.share, Whole)))
+func (in *Input) UsedBytes() units.Bytes {
+	return cmp.Or(in.used.bytes, units.Bytes(intmath.MulDiv(int64(in.used.disk), in.used.share, Whole)))
 }
 
 // readDiskUsed replaces [UsedKey] with the size of the remainder, and reports its problem.
@@ -71,9 +72,9 @@ func (s *Scenario) readDiskUsed() {
 		s.used.isPending = false
 		s.addRemainder(s.used.size.Value, false)
 	}
-	if i := slices.IndexFunc(s.Settings, func(p calc.Pair) bool { return p.Key == UsedKey }); i >= 0 {
+	if i := slices.IndexFunc(s.Settings, func(p core.Pair) bool { return p.Key == UsedKey }); i >= 0 {
 		typed := s.Settings[i]
-		s.Settings = without(s.Settings, func(p calc.Pair) bool { return p == typed || p == s.used.size })
+		s.Settings = without(s.Settings, func(p core.Pair) bool { return p == typed || p == s.used.size })
 		if problem := s.divideUsage(typed); problem != nil {
 			s.used.rejected, s.used.problem, s.used.scope = typed, problem, s.usedScope()
 			s.unreadable = append(slices.Clip(s.unreadable), problem)
@@ -87,7 +88,7 @@ func (s *Scenario) readDiskUsed() {
 }
 
 // asTyped returns the setting [UsedKey], also if it was rejected. Its key is "" if the input has none.
-func (u diskUsage) asTyped() calc.Pair { return cmp.Or(u.rejected, u.Typed) }
+func (u diskUsage) asTyped() core.Pair { return cmp.Or(u.rejected, u.Typed) }
 
 // unreadDiskUsed turns the remainder back into [UsedKey], for input to which the service or the files of today's brokers are added.
 func (in *Input) unreadDiskUsed() {
@@ -95,8 +96,8 @@ func (in *Input) unreadDiskUsed() {
 	if u.asTyped().Key == "" {
 		return
 	}
-	in.Settings = append(without(in.Settings, func(p calc.Pair) bool { return p == u.size }), u.asTyped())
-	in.unreadable = without(in.unreadable, func(p *calc.FieldError) bool { return p == u.problem })
+	in.Settings = append(without(in.Settings, func(p core.Pair) bool { return p == u.size }), u.asTyped())
+	in.unreadable = without(in.unreadable, func(p *units.FieldError) bool { return p == u.problem })
 	if u.addsName {
 		in.Topics = without(in.Topics, in.IsDiskUsage)
 	}
@@ -121,14 +122,14 @@ func (s *Scenario) WithUsageOf(load func(Input) *Scenario) Input {
 	today := load(typed).AsToday()
 
 	in.unreadDiskUsed()
-	in.Settings = without(in.Settings, func(p calc.Pair) bool { return p.Key == UsedKey })
+	in.Settings = without(in.Settings, func(p core.Pair) bool { return p.Key == UsedKey })
 	in.used, in.unreadable, in.Warnings = today.used, today.unreadable, today.Warnings
 	in.used.isPending, in.used.addsName = in.used.Topic != "", false
 	return in
 }
 
 // divideUsage gives the remainder what the other topics leave of the used space.
-func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
+func (s *Scenario) divideUsage(typed core.Pair) *units.FieldError {
 	share, bytes, problem := s.parseUsed(typed)
 	if problem != nil {
 		return problem
@@ -152,8 +153,8 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	if problem = cmp.Or(problem, levels.check(typed, disks)); problem != nil {
 		return problem
 	}
-	units, disk := format.Choose(s.written).For(disks.Disk(), format.Decimal), sizeOfEachDisk(disks)
-	total := calc.Bytes(intmath.MulDiv(int64(disks.Capacity()), share, Whole))
+	sizeUnits, disk := format.Choose(s.written).For(disks.Disk(), format.Decimal), sizeOfEachDisk(disks)
+	total := units.Bytes(intmath.MulDiv(int64(disks.Capacity()), share, Whole))
 	start, mayHaveGrown := s.startingSize()
 	switch {
 	case bytes > 0 && disks.Disk() == 0: // the size of an instance may be the question
@@ -161,30 +162,30 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	case bytes > 0 && disk == 0:
 		return invalid(typed, "is a size, but the disks differ in size", "use the percentage of the fullest disk, such as 80%")
 	case bytes > disk && scope != provider.BrokerStorage:
-		return invalid(typed, fmt.Sprintf("is more than the instance's storage of %s", format.Disk(units, disk)), "use the used space of the whole instance")
+		return invalid(typed, fmt.Sprintf("is more than the instance's storage of %s", format.Disk(sizeUnits, disk)), "use the used space of the whole instance")
 	case bytes > disk && mayHaveGrown:
 		return invalid(typed, fmt.Sprintf("is more than the disks' starting size of %s", start), "set disk to the size that autoscaling has given them by today")
 	case bytes > disk:
-		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(units, disk)), useOneDisk)
+		return invalid(typed, fmt.Sprintf("is more than a disk of %s holds", format.Disk(sizeUnits, disk)), useOneDisk)
 	case bytes > 0:
 		share = intmath.MulDivUp(int64(bytes), Whole, int64(disk))
-		total = calc.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
+		total = units.Bytes(intmath.Mul(int64(bytes), int64(disks.DirCount())))
 	}
 	read := diskUsage{DiskUsage: cluster.DiskUsage{Typed: typed}, share: share, bytes: bytes, levels: levels, disk: disk, scope: scope}
 	read.isOfStartingSize = mayHaveGrown && bytes == 0
 	if p := cmp.Or(s.diskProduct(), s.planned); p.Count > 0 {
-		if total, _ := calc.ParseBytes(p.Total); total == disk { // the product is valid
+		if total, _ := units.ParseBytes(p.Total); total == disk { // the product is valid
 			read.joined = p.Count
 		}
 	}
-	s.warnOfPlainUsed(typed, share, disk, units)
+	s.warnOfPlainUsed(typed, share, disk, sizeUnits)
 	if scope == provider.ReservedStorage { // a used space does not show what its topics reserve, so it stands for none
 		s.used = read
 		s.used.exceedsReservation = s.reservedBy(d) < total-total/20
 		return nil
 	}
 	others := cluster.BesideDiskUsage(d, name)
-	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+	hasSharedLoad := slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
 		return notation.IsLoad(p) && isTopicSetting(p) && p.Key != cluster.TotalKey
 	})
 	if hasSharedLoad && len(others.Topics) > 0 && !slices.Contains(s.Topics, name) {
@@ -202,7 +203,7 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 	stored := s.used.Described.Total()
 	// A typed share is rounded to a percent, and a typed throughput is rarely within 5 %.
 	if stored > total+total/20+disks.Capacity()/200 {
-		problem := fmt.Sprintf("is %s in total, but the topics alone store %s", units.Size(total), units.Size(stored))
+		problem := fmt.Sprintf("is %s in total, but the topics alone store %s", sizeUnits.Size(total), sizeUnits.Size(stored))
 		if disks.Capacity() > 0 {
 			problem += " (" + format.Share(stored, disks.Capacity()) + ")"
 		}
@@ -232,22 +233,22 @@ func (s *Scenario) divideUsage(typed calc.Pair) *calc.FieldError {
 // separateUsedDisks makes a used size that of each of today's joined disks, unless one of those is too small for it.
 func (in *Input) separateUsedDisks() {
 	u := &in.used
-	if u.joined < 2 || u.bytes == 0 || u.bytes > u.disk/calc.Bytes(u.joined) || u.Topic == "" || u.Described == nil {
+	if u.joined < 2 || u.bytes == 0 || u.bytes > u.disk/units.Bytes(u.joined) || u.Topic == "" || u.Described == nil {
 		return
 	}
-	added := calc.Bytes(intmath.Mul(int64(u.bytes), int64(u.Described.Disks.DirCount()*(u.joined-1))))
-	rest, _ := calc.ParseBytes(u.size.Value) // divideUsage has written it
-	size := calc.Pair{Key: u.size.Key, Value: (rest + added - usage.OverheadOf(link.Input(in.Settings).Given).In(added)).ShortText()}
+	added := units.Bytes(intmath.Mul(int64(u.bytes), int64(u.Described.Disks.DirCount()*(u.joined-1))))
+	rest, _ := units.ParseBytes(u.size.Value) // divideUsage has written it
+	size := core.Pair{Key: u.size.Key, Value: (rest + added - usage.OverheadOf(link.Input(in.Settings).Given).In(added)).ShortText()}
 	if i := slices.Index(in.Settings, u.size); i >= 0 {
 		in.Settings = slices.Replace(slices.Clone(in.Settings), i, i+1, size)
 	}
-	u.size, u.disk, u.joined = size, u.disk/calc.Bytes(u.joined), 0
+	u.size, u.disk, u.joined = size, u.disk/units.Bytes(u.joined), 0
 	u.share = intmath.MulDivUp(int64(u.bytes), Whole, int64(u.disk))
 }
 
 // hasInvalidDisks reports whether the number of brokers or the size of their disks is set to a value that cannot be used.
 func (s *Scenario) hasInvalidDisks(m *cluster.Merged) bool {
-	isOfDisks := func(p *calc.FieldError) bool {
+	isOfDisks := func(p *units.FieldError) bool {
 		return p != nil && slices.ContainsFunc(notation.FieldsOf(p.Key), func(f notation.Field) bool {
 			return f.Use >= names.IfReadable && (f.Key == "brokers" || f.Key == "disk")
 		})
@@ -261,7 +262,7 @@ func (s *Scenario) hasInvalidDisks(m *cluster.Merged) bool {
 }
 
 // sizeOfEachDisk returns the size of every log directory, or 0 if they differ or one is not known.
-func sizeOfEachDisk(brokers usage.Cluster) calc.Bytes {
+func sizeOfEachDisk(brokers usage.Cluster) units.Bytes {
 	size := brokers.SmallestDir()
 	for _, b := range brokers.Brokers {
 		for _, dir := range b.Dirs {
@@ -274,9 +275,9 @@ func sizeOfEachDisk(brokers usage.Cluster) calc.Bytes {
 }
 
 // inWholeReplicas returns the size of a topic whose fullest log directory has an even share of some data. The others may have a replica less.
-func inWholeReplicas(data calc.Bytes, t *cluster.Topic, on usage.Cluster) calc.Bytes {
+func inWholeReplicas(data units.Bytes, t *cluster.Topic, on usage.Cluster) units.Bytes {
 	replicas, dirs := int64(max(t.Partitions*t.Replication, 1)), int64(on.DirCount())
-	return calc.Bytes(intmath.MulDiv(int64(data), replicas, (replicas+dirs-1)/dirs*dirs))
+	return units.Bytes(intmath.MulDiv(int64(data), replicas, (replicas+dirs-1)/dirs*dirs))
 }
 
 // UsedShare returns the value of [UsedKey] as a part of [Whole], or 0.
@@ -290,7 +291,7 @@ func (s *Scenario) filesHavePlacement() bool {
 
 // unmeasuredTopics returns [cluster.DiskUsage.Included] and [diskUsage.mayBeNew]. Counting a new topic as part of today's usage would hide all
 // that it adds. Beside [GrowthKey], a topic without a throughput adds nothing, and [TodayKey] confirms that the others exist.
-func (s *Scenario) unmeasuredTopics(typed calc.Pair, d *cluster.Description) (existing []string, mayBeNew *calc.FieldError) {
+func (s *Scenario) unmeasuredTopics(typed core.Pair, d *cluster.Description) (existing []string, mayBeNew *units.FieldError) {
 	var open []string
 	grows := s.Goals.Growth > 0
 	for i := range d.Topics {
@@ -315,7 +316,7 @@ func (s *Scenario) unmeasuredTopics(typed calc.Pair, d *cluster.Description) (ex
 // addRemainder adds the topic of the remainder with its size. If it is alone, the settings without a name describe it.
 func (in *Input) addRemainder(size string, isAlone bool) {
 	name := in.used.Topic
-	in.used.size = calc.Pair{Key: name + ":topic.size", Value: size}
+	in.used.size = core.Pair{Key: name + ":topic.size", Value: size}
 	in.used.typedTopics = in.typedTopics
 	switch {
 	case isAlone:

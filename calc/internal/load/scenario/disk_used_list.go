@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads [UsedKey] as a list with the percentage of each disk. The highest counts for all disks, so a list never lowers a figure.
@@ -37,7 +38,7 @@ func parseLevels(text string) (levels Levels) {
 }
 
 // check returns the problem of a list that is not about some disks. A missing disk may be the fullest.
-func (l Levels) check(typed calc.Pair, disks usage.Cluster) *calc.FieldError {
+func (l Levels) check(typed core.Pair, disks usage.Cluster) *units.FieldError {
 	if l == nil || len(l) == disks.DirCount() {
 		return nil
 	}
@@ -49,11 +50,11 @@ func (l Levels) Average() int64 { return intmath.MulDivUp(intmath.Sum(l), 1, int
 
 // held returns [cluster.DiskUsage.Held] for the remainder of some total, in which every disk counts as the fullest. It is 0 without a list, and
 // if the topics leave too little other data to take the difference from.
-func (l Levels) held(remainder, total calc.Bytes) calc.Bytes {
+func (l Levels) held(remainder, total units.Bytes) units.Bytes {
 	if l == nil {
 		return 0
 	}
-	absent := total - calc.Bytes(intmath.MulDiv(int64(total), l.Average(), slices.Max(l)))
+	absent := total - units.Bytes(intmath.MulDiv(int64(total), l.Average(), slices.Max(l)))
 	if absent > remainder+remainder/10 {
 		return 0
 	}
@@ -64,12 +65,12 @@ func (l Levels) held(remainder, total calc.Bytes) calc.Bytes {
 func (in *Input) UsedLevels() Levels { return in.used.levels }
 
 // AboveAverage returns what today's disks hold above their average. Evening them out copies at least that.
-func (in *Input) AboveAverage() calc.Bytes {
+func (in *Input) AboveAverage() units.Bytes {
 	var above int64
 	for _, share := range in.used.levels {
 		above += max(share-in.used.levels.Average(), 0)
 	}
-	return calc.Bytes(intmath.MulDiv(int64(in.used.disk), above, Whole))
+	return units.Bytes(intmath.MulDiv(int64(in.used.disk), above, Whole))
 }
 
 // Evened returns the scenario as if each of today's disks held their average. It is nil if that is not known, or if the disks differ in size.
@@ -77,5 +78,5 @@ func (s *Scenario) Evened() *Scenario {
 	if s.used.Held == 0 || s.used.disk == 0 {
 		return nil
 	}
-	return s.Supposing([]calc.Pair{{Key: s.used.size.Key, Value: s.used.Held.ShortText()}})
+	return s.Supposing([]core.Pair{{Key: s.used.size.Key, Value: s.used.Held.ShortText()}})
 }

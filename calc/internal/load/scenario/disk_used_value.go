@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads the value of [UsedKey], and says how it was read.
@@ -21,7 +22,7 @@ const (
 )
 
 // parseUsed returns either a share or a size. A plain number is a share.
-func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, problem *calc.FieldError) {
+func (s *Scenario) parseUsed(typed core.Pair) (share int64, bytes units.Bytes, problem *units.FieldError) {
 	if notation.NamesFreeSpace(typed.Value) {
 		return 0, 0, invalid(typed, "names the free space", useUsedSize)
 	}
@@ -40,9 +41,9 @@ func (s *Scenario) parseUsed(typed calc.Pair) (share int64, bytes calc.Bytes, pr
 	case size.Copies > 0 || size.Scope != "" && size.Scope != figure.DiskScope:
 		return 0, 0, invalid(typed, "is not the used space of one disk", useOneDisk)
 	case size.Doubt != nil:
-		s.warn("%s=%s is read as %s", UsedKey, calc.Printable(typed.Value), size.Doubt[0].Text)
+		s.warn("%s=%s is read as %s", UsedKey, core.Printable(typed.Value), size.Doubt[0].Text)
 	}
-	return 0, calc.Bytes(size.Value), nil
+	return 0, units.Bytes(size.Value), nil
 }
 
 // plainNumber returns the number of a share that has no unit.
@@ -52,7 +53,7 @@ func plainNumber(text string) (n figure.Number, isPlain bool) {
 }
 
 // warnOfPlainUsed names the size that a plain number may have been meant as. disk is 0 if the disks differ.
-func (s *Scenario) warnOfPlainUsed(typed calc.Pair, share int64, disk calc.Bytes, units format.Units) {
+func (s *Scenario) warnOfPlainUsed(typed core.Pair, share int64, disk units.Bytes, units format.Units) {
 	number, isPlain := plainNumber(typed.Value)
 	if !isPlain {
 		return
@@ -64,7 +65,7 @@ func (s *Scenario) warnOfPlainUsed(typed calc.Pair, share int64, disk calc.Bytes
 	for _, symbol := range symbols {
 		unit := figure.Lookup(symbol).Size
 		if size, ok := number.Times(unit, 1); ok && int64(disk)/100 <= size && size <= int64(disk) {
-			s.warn("%[1]s=%[2]s is read as %[3]s; use %[1]s=%[4]s for a size", UsedKey, calc.Printable(typed.Value), shareText(share), number.String()+symbol)
+			s.warn("%[1]s=%[2]s is read as %[3]s; use %[1]s=%[4]s for a size", UsedKey, core.Printable(typed.Value), shareText(share), number.String()+symbol)
 			return
 		}
 		if unit <= int64(disk) { // nobody counts such a disk in a smaller unit

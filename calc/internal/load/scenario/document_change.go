@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -30,7 +30,7 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 	factor := d.Cluster.Get(planfile.FactorKey)
 	d.Cluster = d.Cluster.Without(planfile.FactorKey)
 	reject := func(key, value, problem, hint string) {
-		in.Problems = append(slices.Clip(in.Problems), invalid(calc.Pair{Key: key, Value: value}, problem, hint))
+		in.Problems = append(slices.Clip(in.Problems), invalid(core.Pair{Key: key, Value: value}, problem, hint))
 	}
 	if !planfile.HasToday(d) {
 		if factor != "" {
@@ -175,7 +175,7 @@ func (s *Scenario) DroppedSince(before *Scenario) link.Pairs {
 	for _, p := range s.Settings {
 		kept[p.Key] = true
 	}
-	return without(before.Settings, func(p calc.Pair) bool {
+	return without(before.Settings, func(p core.Pair) bool {
 		return kept[p.Key] || slices.ContainsFunc(deleted, func(name string) bool { return p.Key == name+":"+names.WithoutTopic(p.Key) })
 	})
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -16,7 +16,7 @@ import (
 
 // editsOf separates the settings that would place existing replicas anew, and returns them as edits. Invalid ones stay settings,
 // so that they are reported.
-func (s *Scenario) editsOf(settings []calc.Pair) (edits cluster.Edits, rest []calc.Pair) {
+func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []core.Pair) {
 	if !s.KeepsReplicas() {
 		return edits, settings
 	}
@@ -76,13 +76,13 @@ func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (p
 func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	const key = "topic.peak"
 	factor := valueOf(s.arguments, key)
-	if factor == "" || s.KeepsReplicas() || new(calc.Input).Set(key, factor) == nil {
+	if factor == "" || s.KeepsReplicas() || new(core.Input).Set(key, factor) == nil {
 		return nil
 	}
 	for _, t := range d.Topics {
 		isRow := slices.ContainsFunc(s.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
 		if !isRow && cluster.IsUserTopic(&t) && !names.HasKey(s.arguments, t.Name+":"+key) {
-			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, calc.Printable(t.Name))
+			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}
 	}

@@ -2,13 +2,14 @@ package scenario
 
 import (
 	"cmp"
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 	"slices"
 	"strconv"
 )
@@ -74,12 +75,12 @@ func growsDisks(was, is usage.Cluster) bool {
 	for _, b := range was.Brokers {
 		old[b.ID] = b
 	}
-	total := func(b placement.BrokerSpec) calc.Bytes {
+	total := func(b placement.BrokerSpec) units.Bytes {
 		return usage.Cluster{Brokers: []placement.BrokerSpec{b}}.Disk()
 	}
-	grows := func(from, to calc.Bytes) bool { return 0 < from && from < to }
+	grows := func(from, to units.Bytes) bool { return 0 < from && from < to }
 	return slices.ContainsFunc(is.Brokers, func(b placement.BrokerSpec) bool {
-		sizes := map[string]calc.Bytes{}
+		sizes := map[string]units.Bytes{}
 		for _, d := range old[b.ID].Dirs {
 			sizes[d.Path] = d.Size
 		}
@@ -94,7 +95,7 @@ func (s *Scenario) HasBrokerDisks() bool {
 	if offer == nil {
 		return true
 	}
-	request := s.requestFor(calc.Input{})
+	request := s.requestFor(core.Input{})
 	return request.Limits().Scope == provider.BrokerStorage && !offer.AlwaysTiered
 }
 
@@ -106,7 +107,7 @@ type MinInSync struct {
 
 // MinInSyncOf returns what the files show of a topic's min.insync.replicas. read may be nil. stated are the settings that describe today's
 // cluster. They may correct an outdated file, so the higher value counts.
-func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []calc.Pair) MinInSync {
+func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []core.Pair) MinInSync {
 	const key = "min.insync.replicas"
 	count := func(text string) int {
 		n, _ := strconv.Atoi(text) // 0 if it is not set

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -100,30 +100,30 @@ func (t *Topic) CurrentConfig() effect.Config {
 }
 
 // SettingsSince returns the settings that today's cluster lacks, or has with another value.
-func (s *Scenario) SettingsSince(today *Scenario) []calc.Pair {
-	had := make(map[string][]calc.Pair, len(today.Settings))
+func (s *Scenario) SettingsSince(today *Scenario) []core.Pair {
+	had := make(map[string][]core.Pair, len(today.Settings))
 	for _, p := range today.Settings {
 		had[p.Key] = append(had[p.Key], p)
 	}
-	return without(s.Settings, func(p calc.Pair) bool { return HasValue(had[p.Key], p) })
+	return without(s.Settings, func(p core.Pair) bool { return HasValue(had[p.Key], p) })
 }
 
 // SettingsBesideWrites is [Scenario.SettingsSince] without what the producers of today's topics write. changesWrites reports that the
 // scenario changes that too.
-func (s *Scenario) SettingsBesideWrites(today *Scenario) (rest []calc.Pair, changesWrites bool) {
+func (s *Scenario) SettingsBesideWrites(today *Scenario) (rest []core.Pair, changesWrites bool) {
 	changed, added := s.SettingsSince(today), s.AddedTopics()
-	rest = without(changed, func(p calc.Pair) bool {
+	rest = without(changed, func(p core.Pair) bool {
 		key := names.WithoutTopic(p.Key)
-		row, _, isKnown := calc.SettingOf(key)
-		isOfWrites := key == cluster.TotalKey || isKnown && (row.Group == calc.Traffic || row.Own && row.Group == calc.Records)
+		row, _, isKnown := core.SettingOf(key)
+		isOfWrites := key == cluster.TotalKey || isKnown && (row.Group == core.Traffic || row.Own && row.Group == core.Records)
 		return isOfWrites && !slices.Contains(added, names.TopicOf(p.Key))
 	})
 	return rest, len(rest) < len(changed) || !maps.Equal(s.factors, today.factors)
 }
 
 // HasValue reports whether some settings include another, in any spelling of its value.
-func HasValue(settings []calc.Pair, p calc.Pair) bool {
-	return slices.ContainsFunc(settings, func(old calc.Pair) bool {
+func HasValue(settings []core.Pair, p core.Pair) bool {
+	return slices.ContainsFunc(settings, func(old core.Pair) bool {
 		return old == p || old.Key == p.Key && effect.Normalized(old) == effect.Normalized(p)
 	})
 }

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // form reads the options of a plan that are no settings: the seed, the limits, the disk sizes and the scheduled changes.
@@ -19,8 +19,8 @@ type form struct {
 	// A broker or a log directory that is added later is like those of the cluster.
 	brokers, dirs int
 	racks         int // 0 if the brokers have none
-	dirSize       calc.Bytes
-	unequal       []calc.Bytes // the sizes that the brokers' log directories have in turn, in place of dirSize
+	dirSize       units.Bytes
+	unequal       []units.Bytes // the sizes that the brokers' log directories have in turn, in place of dirSize
 	paths         []string
 }
 
@@ -65,8 +65,8 @@ func (f *form) sizeDisks(d *cluster.Description, text string) {
 		f.fail(field{name: "disk"}, "Enter at least %d brokers, or fewer disk sizes.", len(f.unequal))
 	}
 	sizes := f.unequal
-	if size, err := calc.ParseBytes(text); err == nil {
-		sizes = []calc.Bytes{size}
+	if size, err := units.ParseBytes(text); err == nil {
+		sizes = []units.Bytes{size}
 	}
 	for i := 0; i < len(d.Brokers) && sizes != nil; i++ {
 		for k := range d.Brokers[i].Dirs {

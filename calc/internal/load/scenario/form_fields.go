@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -35,7 +35,7 @@ func (f *form) check(at field, err error) {
 	}
 }
 
-func quote(text string) string { return calc.Printable(textfmt.Clip(text, 40)) }
+func quote(text string) string { return core.Printable(textfmt.Clip(text, 40)) }
 
 func (f *form) integer(at field, low, high int64) int64 {
 	n, err := units.ParseCount(at.text)
@@ -49,27 +49,27 @@ func (f *form) integer(at field, low, high int64) int64 {
 func (f *form) broker(at field) int32 { return int32(f.integer(at, 0, math.MaxInt32)) }
 
 // size returns 0 for an empty field.
-func (f *form) size(at field) calc.Bytes {
+func (f *form) size(at field) units.Bytes {
 	if at.text == "" {
 		return 0
 	}
-	size, err := calc.ParseBytes(at.text)
+	size, err := units.ParseBytes(at.text)
 	f.check(at, err)
 	return size
 }
 
-func (f *form) rate(at field) calc.Rate {
-	rate, err := calc.ParseRate(at.text)
+func (f *form) rate(at field) units.Rate {
+	rate, err := units.ParseRate(at.text)
 	f.check(at, err)
 	return rate
 }
 
 // throttle returns 0, which means no throttle, for an empty field.
-func (f *form) throttle(at field) calc.ByteRate {
+func (f *form) throttle(at field) units.ByteRate {
 	if at.text == "" {
 		return 0
 	}
-	rate := calc.ByteRate(f.rate(at).PerSecond())
+	rate := units.ByteRate(f.rate(at).PerSecond())
 	if rate == 0 {
 		f.fail(at, "The throttle must be at least 1 B/s.")
 	}
@@ -91,13 +91,13 @@ func (f *form) partition(at field) placement.Partition {
 	return p
 }
 
-func (f *form) settings(at field) []calc.Pair {
+func (f *form) settings(at field) []core.Pair {
 	pairs := link.WordPairs(at.text)
 	for _, p := range pairs {
 		if cluster.OwnKey(p.Key) {
 			f.fail(at, "%s cannot be set here.", p.Key)
 		}
-		f.check(at, new(calc.Input).Set(p.Key, p.Value))
+		f.check(at, new(core.Input).Set(p.Key, p.Value))
 	}
 	return pairs
 }

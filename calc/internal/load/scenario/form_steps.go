@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // perBroker repeats a step that adds a log directory to all brokers, for those that the earlier steps leave.
@@ -39,7 +39,7 @@ func (f *form) change(i int, step link.Step) (c cluster.Change) {
 		when.text += "d"
 	}
 	var err error
-	c.At, err = calc.ParseMillis(when.text)
+	c.At, err = units.ParseMillis(when.text)
 	f.check(when, err)
 	var args []field
 	for k, text := range step.Args {

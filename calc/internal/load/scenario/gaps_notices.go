@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -102,7 +102,7 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 // openKeys returns the keys of a notice that the user has not set.
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
-		row, _, _ := calc.SettingOf(names.WithoutTopic(key))
+		row, _, _ := core.SettingOf(names.WithoutTopic(key))
 		return names.HasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
@@ -117,9 +117,9 @@ func (s *Scenario) isSetForEachRow(file, key string) bool {
 
 //text:no
 func placeholder(key string) string {
-	row, _, _ := calc.SettingOf(key)
-	return cmp.Or(map[calc.Kind]string{
-		calc.KindDuration: "TIME", calc.KindSize: "SIZE", calc.KindLength: "SIZE", calc.KindRate: "RATE", calc.KindCount: "N",
+	row, _, _ := core.SettingOf(key)
+	return cmp.Or(map[core.Kind]string{
+		core.KindDuration: "TIME", core.KindSize: "SIZE", core.KindLength: "SIZE", core.KindRate: "RATE", core.KindCount: "N",
 	}[row.Kind], "VALUE")
 }
 
@@ -142,7 +142,7 @@ func gapOf(n inventory.Notice) gap.Gap {
 	case kafkaconf.SkippedOutput:
 		return gapOfSkipped(n)
 	case kafkaconf.OfflineDir:
-		g.Missing = fmt.Sprintf("the replicas in %s, which is offline", calc.Printable(n.Subject))
+		g.Missing = fmt.Sprintf("the replicas in %s, which is offline", core.Printable(n.Subject))
 		g.Next = gap.Advise("a listing of that log directory")
 		g.About = gap.Usage
 	case kafkaconf.NoInodes:
@@ -161,11 +161,11 @@ func gapOf(n inventory.Notice) gap.Gap {
 		g.Next = gap.RunTool("kafka-topics.sh --describe")
 		g.About = gap.Usage
 	case kafkaconf.Unexplained:
-		g.Missing = fmt.Sprintf("the contents of %s that du does not list", calc.Printable(n.Subject))
+		g.Missing = fmt.Sprintf("the contents of %s that du does not list", core.Printable(n.Subject))
 		g.Next = gap.Advise("the output of df, or of du for all partitions")
 		g.About = gap.Usage
 	case kafkaconf.NewTopic:
-		g.Missing = fmt.Sprintf("the size of the new topic %s", calc.Printable(n.Subject))
+		g.Missing = fmt.Sprintf("the size of the new topic %s", core.Printable(n.Subject))
 		g.Next = gap.Run("partsize cluster")
 		g.About = gap.Usage
 	case kafkaconf.UnusedNumbers:
@@ -199,7 +199,7 @@ func (s *Scenario) UnreadConfigs() (keys []string) {
 			continue
 		}
 		for _, key := range s.openKeys(n) {
-			row, _, known := calc.SettingOf(names.WithoutTopic(key))
+			row, _, known := core.SettingOf(names.WithoutTopic(key))
 			if known && !row.Broker && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
 				keys = append(keys, key)
 			}
@@ -253,5 +253,5 @@ func joinGaps(a, b gap.Gap) gap.Gap {
 }
 
 func BaseName(name string) string {
-	return calc.Printable(name[strings.LastIndexAny(name, `/\`)+1:])
+	return core.Printable(name[strings.LastIndexAny(name, `/\`)+1:])
 }

@@ -8,18 +8,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func withSettings(settings string) *Scenario {
 	var in Input
 	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		in.Settings = append(in.Settings, calc.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 	}
 	return Load(in)
 }
@@ -85,7 +86,7 @@ func TestGapsOfOneKeyAddUp(t *testing.T) {
 	bounded := overrideOf(kafkaconf.Conflict, "", "disk")
 	unbounded := bounded
 	bounded.AtMost = 5
-	for want, notices := range map[calc.Bytes][]inventory.Notice{10: {bounded, bounded}, 0: {bounded, unbounded, bounded}} {
+	for want, notices := range map[units.Bytes][]inventory.Notice{10: {bounded, bounded}, 0: {bounded, unbounded, bounded}} {
 		gaps := withSettings("").GapsOf(notices, Plan{})
 		require.Len(t, gaps, 1)
 		assert.Equal(t, want, gaps[0].AtMost)

@@ -3,7 +3,7 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
@@ -17,11 +17,11 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	if len(o.Changes) > 0 || s.Given("steps") != nil {
 		return nil // a step may give any setting an effect
 	}
-	resolved := map[int]*calc.Scenario{} // nil for an invalid topic
-	resolve := func(i int) *calc.Scenario {
+	resolved := map[int]*core.Scenario{} // nil for an invalid topic
+	resolve := func(i int) *core.Scenario {
 		if _, known := resolved[i]; !known {
 			resolved[i] = nil
-			if topic, err := calc.NewScenario(s.simulatedInput(o, i)); err == nil {
+			if topic, err := core.NewScenario(s.simulatedInput(o, i)); err == nil {
 				resolved[i] = &topic
 			}
 		}
@@ -30,7 +30,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	used := map[string]bool{}
 	for _, p := range s.Settings {
 		name, key, scoped := names.CutTopic(p.Key)
-		if row, _, known := calc.SettingOf(key); !known || isLimited(offer, row.Key) {
+		if row, _, known := core.SettingOf(key); !known || isLimited(offer, row.Key) {
 			continue
 		}
 		for i := 0; i < len(o.Topics) && !used[key]; i++ {
@@ -48,7 +48,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 }
 
 // simulatedInput returns the settings of a topic. A cluster ignores the role of a replica, but a question about one topic does not.
-func (s *Scenario) simulatedInput(o Omissions, topic int) calc.Input {
+func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
 	t := &o.Topics[topic]
 	in := cluster.InputOf(o.Description, t)
 	if topic != o.Selected {
@@ -56,7 +56,7 @@ func (s *Scenario) simulatedInput(o Omissions, topic int) calc.Input {
 	}
 	for _, p := range slices.Concat(o.Settings, t.Settings, s.Settings) {
 		if p.Key == "role" || p.Key == t.Name+":role" {
-			_ = in.Set("role", p.Value) // calc.NewScenario reports an invalid one
+			_ = in.Set("role", p.Value) // core.NewScenario reports an invalid one
 		}
 	}
 	return in
@@ -76,9 +76,9 @@ var needs = map[string]string{
 }
 
 // isIdle reports whether the other settings of a topic leave one without an effect.
-func isIdle(s *calc.Scenario, offer *provider.Service, key string) bool {
+func isIdle(s *core.Scenario, offer *provider.Service, key string) bool {
 	in, log := s.Input(), s.Log()
-	row, synonym, _ := calc.SettingOf(key)
+	row, synonym, _ := core.SettingOf(key)
 	is := func(key, want string) bool {
 		value, _ := in.KafkaValue(key)
 		return value == want
@@ -106,10 +106,10 @@ func isIdle(s *calc.Scenario, offer *provider.Service, key string) bool {
 	switch {
 	case needs[key] != "":
 		return !in.IsSet(needs[key])
-	case row.Group == calc.Compacting:
+	case row.Group == core.Compacting:
 		return !log.Compact
-	case row.Group == calc.Tiering:
+	case row.Group == core.Tiering:
 		return !log.RemoteStorage
 	}
-	return slices.ContainsFunc(s.NotFollowed(), func(n calc.NotFollowed) bool { return n.Key == key })
+	return slices.ContainsFunc(s.NotFollowed(), func(n core.NotFollowed) bool { return n.Key == key })
 }

@@ -3,12 +3,13 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the size of each disk through a change of the log directories. The setting disk may be a broker's total or one volume,
@@ -22,11 +23,11 @@ type changedDirs struct {
 
 	isChange bool                   // see [cluster.Edits.ChangesDirs]
 	kept     []placement.BrokerSpec // see [cluster.Edits.Disks]
-	newDisk  calc.Bytes             // see [Scenario.AssumedDisk]
+	newDisk  units.Bytes            // see [Scenario.AssumedDisk]
 }
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
-func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, settings []calc.Pair) {
+func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, settings []core.Pair) {
 	if len(files) > 0 || names.HasKey(settings, "log.dirs", "volumes") {
 		in.dirs = changedDirs{from: baseline}
 	}
@@ -77,10 +78,10 @@ func (s *Scenario) KeepingDisks() *Scenario {
 }
 
 // withOneDirCount returns the settings without today's log.dirs or volumes, if the change has another count under the other key.
-func (s *Scenario) withOneDirCount(before *Scenario) []calc.Pair {
+func (s *Scenario) withOneDirCount(before *Scenario) []core.Pair {
 	all := link.Pairs(s.Settings)
 	count := func(key string) int { return planfile.Document{Cluster: all.Only(key)}.DisksPerBroker() }
-	unchanged := without(all.Only("log.dirs", "volumes"), func(p calc.Pair) bool { return !slices.Contains(before.Settings, p) })
+	unchanged := without(all.Only("log.dirs", "volumes"), func(p core.Pair) bool { return !slices.Contains(before.Settings, p) })
 	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
 		return all
 	}
@@ -97,7 +98,7 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 }
 
 // AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
-func (s *Scenario) AssumedDisk() calc.Bytes { return s.dirs.newDisk }
+func (s *Scenario) AssumedDisk() units.Bytes { return s.dirs.newDisk }
 
 // EmptiedDirs returns the log directories with listed replicas that a change removes.
 func (s *Scenario) EmptiedDirs() []string {

@@ -3,7 +3,7 @@ package scenario
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -11,13 +11,13 @@ import (
 // This file says how a name such as disk.usage was read. It sets the limit, so the disks count as empty to somebody who means today's level.
 
 // limitReading returns that clause for a name with the limit that it has set.
-func limitReading(p calc.Pair) string {
-	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", calc.Printable(p.Key), calc.Printable(p.Value), UsedKey)
+func limitReading(p core.Pair) string {
+	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Key), core.Printable(p.Value), UsedKey)
 }
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
 func (s *Scenario) LimitReading() string {
-	written := []calc.Pair{s.words.limit}
+	written := []core.Pair{s.words.limit}
 	if s.link != nil {
 		for _, t := range s.link.topics {
 			written = append(written, writtenNames(t)...)

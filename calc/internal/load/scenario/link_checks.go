@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -63,12 +63,12 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 // topic is tiered, the main one is checked as if it were.
 func (c *MetadataCheck) addLink(l *linkInput) {
 	origins := l.origins()
-	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return t.Name == "" }) // the editor asks for a name
+	c.Topics = slices.DeleteFunc(c.Topics, func(t core.TopicInput) bool { return t.Name == "" }) // the editor asks for a name
 	for i := range c.Topics {
 		link.MarkUnknown(&c.Topics[i].Input, origins[c.Topics[i].Name])
 	}
-	main, others := calc.TopicInput{Input: c.Topics[0].Input}, without(c.Topics[1:], func(t calc.TopicInput) bool { return !isTiered(t.Input) })
-	simulated, _ := calc.NewScenario(main.Input)
+	main, others := core.TopicInput{Input: c.Topics[0].Input}, without(c.Topics[1:], func(t core.TopicInput) bool { return !isTiered(t.Input) })
+	simulated, _ := core.NewScenario(main.Input)
 	for i := range others {
 		if t := &others[i]; !t.Input.HasThroughput() {
 			_ = t.Input.Set("produce", simulated.Input().Get("produce")) // the check reports the main topic's problems
@@ -82,10 +82,10 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {
 		case "":
-		case calc.MetadataTopicName:
+		case core.MetadataTopicName:
 			c.Own = append(c.Own, settings...)
 		default:
-			others = append(others, calc.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), l.options)})
+			others = append(others, core.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), l.options)})
 		}
 	}
 	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
@@ -97,12 +97,12 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 }
 
 // assumedOfLink returns the assumptions of [MetadataCheck.addLink].
-func (c *MetadataCheck) assumedOfLink() (all []calc.Assumption) {
+func (c *MetadataCheck) assumedOfLink() (all []core.Assumption) {
 	if c.Hypothetical {
-		all = append(all, calc.Assumption{Key: "remote.storage.enable", Value: "true", Why: "This topic is not tiered. It is checked as if it were."})
+		all = append(all, core.Assumption{Key: "remote.storage.enable", Value: "true", Why: "This topic is not tiered. It is checked as if it were."})
 	}
-	if i := slices.IndexFunc(c.Topics, func(t calc.TopicInput) bool { return slices.Contains(c.Unmeasured, t.Name) }); i >= 0 {
-		all = append(all, calc.Assumption{Key: link.MoreTopics + ":produce", Value: c.Topics[i].Input.Get("produce"), Why: textfmt.Count(len(c.Unmeasured),
+	if i := slices.IndexFunc(c.Topics, func(t core.TopicInput) bool { return slices.Contains(c.Unmeasured, t.Name) }); i >= 0 {
+		all = append(all, core.Assumption{Key: link.MoreTopics + ":produce", Value: c.Topics[i].Input.Get("produce"), Why: textfmt.Count(len(c.Unmeasured),
 			"topic has no throughput, and is checked with this topic's throughput per partition.",
 			"topics have no throughput, and are checked with this topic's throughput per partition.")})
 	}

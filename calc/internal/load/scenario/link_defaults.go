@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // LinkDefaults is what a link's Cluster view adds to files, which define the brokers and the topics.
@@ -27,7 +28,7 @@ func (in Input) WithLinkDefaults(state link.State) Input {
 	in.rules = rulesOfLink(options)
 	in.Settings = slices.Concat(goalsOfLink(options), in.Settings)
 	for _, p := range in.Defaults.Problems {
-		in.Problems = append(slices.Clip(in.Problems), &calc.FieldError{Key: p.Field, Problem: p.Text})
+		in.Problems = append(slices.Clip(in.Problems), &units.FieldError{Key: p.Field, Problem: p.Text})
 	}
 	in.DirSize, in.Feed = options.Get(link.ClusterSize), options.Get(link.ClusterFeed)
 	return in
@@ -37,7 +38,7 @@ func defaultsOfLink(state link.State) *LinkDefaults {
 	d := &cluster.Description{Internal: true, Seed: 1}
 	defaults := &LinkDefaults{Description: d}
 	f := &form{options: state.Options}
-	main, err := calc.NewScenario(state.Settings)
+	main, err := core.NewScenario(state.Settings)
 	if err != nil {
 		f.check(field{}, err)
 		defaults.Problems = f.problems
@@ -50,7 +51,7 @@ func defaultsOfLink(state link.State) *LinkDefaults {
 		d.Horizon = main.Horizon()
 	}
 	for _, p := range state.Pairs().Without(definedByFiles...) {
-		if _, _, known := calc.SettingOf(p.Key); known && cluster.OwnKey(p.Key) {
+		if _, _, known := core.SettingOf(p.Key); known && cluster.OwnKey(p.Key) {
 			defaults.Warnings = append(defaults.Warnings, fmt.Sprintf("The Cluster view ignores %s.", p.Key))
 		} else if known {
 			d.Settings = append(d.Settings, p)

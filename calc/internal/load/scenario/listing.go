@@ -3,13 +3,14 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives the planning questions the segments that the output of ls shows.
@@ -29,18 +30,18 @@ func (s *Scenario) readBareListing() *estimate.Cluster {
 }
 
 // withListedSize returns some settings, preceded by the size and the age of a bare listing unless they have their own.
-func (s *Scenario) withListedSize(settings []calc.Pair) (_ []calc.Pair, isUsed bool) {
+func (s *Scenario) withListedSize(settings []core.Pair) (_ []core.Pair, isUsed bool) {
 	c := s.bareListing()
 	if c == nil || s.Given("topic.size", "partition.size") != nil {
 		return settings, false
 	}
-	var size calc.Bytes
+	var size units.Bytes
 	for _, log := range logsOf(&c.Topics[0]) {
 		size = max(size, log.Bytes)
 	}
-	listed := []calc.Pair{{Key: "partition.size", Value: max(size, 1).ShortText()}}
-	if oldest := c.Estimates[0].Oldest; oldest != nil && oldest.Low >= calc.Minute && s.Given("oldest.record") == nil {
-		listed = append(listed, calc.Pair{Key: "oldest.record", Value: (oldest.Low / calc.Minute * calc.Minute).Text()})
+	listed := []core.Pair{{Key: "partition.size", Value: max(size, 1).ShortText()}}
+	if oldest := c.Estimates[0].Oldest; oldest != nil && oldest.Low >= units.Minute && s.Given("oldest.record") == nil {
+		listed = append(listed, core.Pair{Key: "oldest.record", Value: (oldest.Low / units.Minute * units.Minute).Text()})
 	}
 	return append(listed, settings...), true
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -12,8 +12,8 @@ import (
 )
 
 // setsSize reports whether some settings contain a measured size.
-func setsSize(settings []calc.Pair) bool {
-	return slices.ContainsFunc(settings, func(p calc.Pair) bool {
+func setsSize(settings []core.Pair) bool {
+	return slices.ContainsFunc(settings, func(p core.Pair) bool {
 		return slices.Contains(cluster.SizeKeys, names.WithoutTopic(p.Key)) || p.Key == UsedKey
 	})
 }
@@ -74,7 +74,7 @@ func (s *Scenario) HasMeasuredSizes() bool {
 func (t *Topic) HasThroughput() bool { return t.Input.HasThroughput() }
 
 // Written returns the topic's input without what was inferred from its size.
-func (t *Topic) Written() calc.Input {
+func (t *Topic) Written() core.Input {
 	in := t.Input
 	if t.Measured.Applies() {
 		if in.Reset("topic.produce"); !names.HasKey(t.typed, "skew") {
@@ -87,8 +87,8 @@ func (t *Topic) Written() calc.Input {
 // Specifies reports whether a setting is meant for this topic: the user has set it or a synonym, or a file sets the topic's own key.
 func (t *Topic) Specifies(key string) bool {
 	_, own := t.written.Given(key)
-	return own || slices.ContainsFunc(t.typed, func(p calc.Pair) bool {
-		row, _, _ := calc.SettingOf(p.Key)
+	return own || slices.ContainsFunc(t.typed, func(p core.Pair) bool {
+		row, _, _ := core.SettingOf(p.Key)
 		return row.Key == key
 	})
 }
@@ -99,12 +99,12 @@ func (t *Topic) Described() bool {
 }
 
 // FromToday returns a variant of the topic's scenario that starts with the measured data as it is stored today, whatever its own configs are.
-func (t *Topic) FromToday(variant calc.Scenario) calc.Scenario {
+func (t *Topic) FromToday(variant core.Scenario) core.Scenario {
 	in := variant.Input()
 	if t.merged == nil || cluster.DeltaOf(t.merged.Description) != nil || !cluster.SetStored(&in, t.merged) {
 		return variant
 	}
-	resumed, err := calc.NewScenario(in)
+	resumed, err := core.NewScenario(in)
 	if err != nil { // the question with those configs reports it
 		return variant
 	}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -15,14 +15,15 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // MetadataCheck is a scenario as the input of the check of __remote_log_metadata.
 type MetadataCheck struct {
 	Review
-	Topics []calc.TopicInput   // the tiered ones
-	Own    []calc.Pair         // settings of the metadata topic
-	Check  *calc.MetadataCheck // nil if the review has failed, or no topic is tiered
+	Topics []core.TopicInput   // the tiered ones
+	Own    []core.Pair         // settings of the metadata topic
+	Check  *core.MetadataCheck // nil if the review has failed, or no topic is tiered
 
 	// Hypothetical reports that the main topic of a link is not tiered, and is checked as if it were.
 	Hypothetical bool
@@ -33,15 +34,15 @@ type MetadataCheck struct {
 	// Unmeasured names the further topics of a link that get the main topic's throughput per partition.
 	Unmeasured []string
 	// AssumedTiering has the settings that the check has added, because nothing turns tiered storage on.
-	AssumedTiering []calc.Pair
+	AssumedTiering []core.Pair
 	// InferredFrom is [Input.InferredFrom] for the topics of the check.
-	InferredFrom []calc.Pair
+	InferredFrom []core.Pair
 
 	inv      *inventory.Inventory
 	metadata *inventory.Topic  // the metadata topic, if a file describes it
 	inherits bool              // the metadata topic exists and has no retention.ms override
-	defaults []calc.Assumption // of the service that the files name
-	counts   []calc.Assumption // the partition counts that the merge has chosen for the brokers
+	defaults []core.Assumption // of the service that the files name
+	counts   []core.Assumption // the partition counts that the merge has chosen for the brokers
 	standsIn bool              // the input has no topic, so one with the brokers' defaults is checked
 }
 
@@ -51,7 +52,7 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	c := &MetadataCheck{Review: s.review(), inv: s.Inventory}
 	c.Warnings = m.Warnings
 	c.takeTopics(s, m)
-	byPrefix, groups := map[string][]*calc.Input{}, groupsOf(m.Description)
+	byPrefix, groups := map[string][]*core.Input{}, groupsOf(m.Description)
 	for i := range c.Topics {
 		for _, prefix := range []string{"", c.Topics[i].Name + ":"} {
 			byPrefix[prefix] = append(byPrefix[prefix], &c.Topics[i].Input)
@@ -62,12 +63,12 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	}
 	merged := slices.Clone(c.Topics)
 	for _, p := range defaultsFirst(withoutGoals(s.Settings)) {
-		_, _, setting := calc.SettingOf(p.Key)
-		if key, own := strings.CutPrefix(p.Key, calc.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
-			c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+		_, _, setting := core.SettingOf(p.Key)
+		if key, own := strings.CutPrefix(p.Key, core.MetadataTopicName+":"); own && s.link != nil { // the row is also a topic of the cluster
+			c.Own = append(c.Own, core.Pair{Key: key, Value: p.Value})
 		} else if isServiceOption(p.Key) && s.Offer() != nil { // the check of the disks uses it
 			r := provider.Request{Service: s.Offer()}
-			c.Problems = append(c.Problems, calc.Problems(r.Set(p.Key, p.Value))...)
+			c.Problems = append(c.Problems, core.Problems(r.Set(p.Key, p.Value))...)
 		} else if (setting || !cluster.IsBrokerKey(p.Key)) && (p.Key != "produce.series" || s.SeriesScope != "topic") {
 			c.set(p, byPrefix[names.TopicPrefix(p.Key)], s.Settings)
 		}
@@ -83,7 +84,7 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 		c.counts = cluster.CountAssumptions(m.Description)
 	}
 	c.complete(m.Description)
-	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *calc.FieldError) bool {
+	typed := without(append(c.Problems, c.mergeProblems(m)...), func(p *units.FieldError) bool {
 		return s.link != nil && p.Key == "topic.name" && p.Value == "" // the editor asks for it
 	})
 	c.Problems = nil
@@ -96,28 +97,28 @@ func (s *Scenario) TieredTopics() *MetadataCheck {
 	c.explainOwn()
 	_, hasOwn := c.ownOf("retention.ms")
 	c.OnlyProperty = !hasOwn && s.hasMetadataProperty()
-	c.Topics = slices.DeleteFunc(c.Topics, func(t calc.TopicInput) bool { return !isTiered(t.Input) })
-	if slices.ContainsFunc(c.Topics, func(in calc.TopicInput) bool { return in.Input.IsSet("skew") }) {
+	c.Topics = slices.DeleteFunc(c.Topics, func(t core.TopicInput) bool { return !isTiered(t.Input) })
+	if slices.ContainsFunc(c.Topics, func(in core.TopicInput) bool { return in.Input.IsSet("skew") }) {
 		c.Warnings = append(c.Warnings, "with skew, this check treats every partition as the hottest, so segment counts and costs are upper bounds")
 	}
 	return c
 }
 
 // withTypedPrefix returns a problem whose key lacks the optional prefix rlmm.config. if the user has left it out.
-func (s *Scenario) withTypedPrefix(problem *calc.FieldError) *calc.FieldError {
+func (s *Scenario) withTypedPrefix(problem *units.FieldError) *units.FieldError {
 	bare := *problem
 	bare.Key = strings.Replace(problem.Key, "rlmm.config.", "", 1)
-	if bare.Key != problem.Key && slices.ContainsFunc(s.typed, func(p calc.Pair) bool { return p.Key == bare.Key }) {
+	if bare.Key != problem.Key && slices.ContainsFunc(s.typed, func(p core.Pair) bool { return p.Key == bare.Key }) {
 		return &bare
 	}
 	return problem
 }
 
-func isTiered(in calc.Input) bool {
+func isTiered(in core.Input) bool {
 	return strings.EqualFold(strings.TrimSpace(in.Get("remote.storage.enable")), "true")
 }
 
-// Metadata returns the scenario as a valid check, or with its problems. wanted is as in [calc.NewMetadataCheckWith].
+// Metadata returns the scenario as a valid check, or with its problems. wanted is as in [core.NewMetadataCheckWith].
 func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
 	s = s.withTypedRetention()
 	c := s.TieredTopics()
@@ -126,10 +127,10 @@ func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
 		return c
 	}
 	c.defaults = s.applyServiceDefaults(c.Topics)
-	check, err := calc.NewMetadataCheckWith(c.Topics, c.Own, wanted)
-	for _, p := range calc.Problems(err) {
+	check, err := core.NewMetadataCheckWith(c.Topics, c.Own, wanted)
+	for _, p := range core.Problems(err) {
 		key := strings.TrimPrefix(p.Key, "rlmm.config.") // the prefix is optional
-		known := func(q *calc.FieldError) bool {
+		known := func(q *units.FieldError) bool {
 			own := strings.TrimPrefix(q.Key, "rlmm.config.")
 			return names.WithoutTopic(key) == own
 		}
@@ -145,10 +146,10 @@ func (s *Scenario) Metadata(wanted func() bool) *MetadataCheck {
 
 // Run runs [MetadataCheck.Check]. Without topics it recommends no limit, because a real topic may keep its records longer than
 // the assumed one.
-func (c *MetadataCheck) Run(progress func(permille int64) bool) (calc.MetadataFinding, error) {
+func (c *MetadataCheck) Run(progress func(permille int64) bool) (core.MetadataFinding, error) {
 	finding, err := c.Check.Run(progress)
 	if c.LacksTopics {
-		finding.Least.Advised = calc.Unlimited
+		finding.Least.Advised = units.Unlimited
 		finding.Advised = finding.Default
 	}
 	return finding, err
@@ -156,12 +157,12 @@ func (c *MetadataCheck) Run(progress func(permille int64) bool) (calc.MetadataFi
 
 // Throughput describes the write throughput per partition.
 func (c *MetadataCheck) Throughput() string {
-	describe := func(in calc.Input) string {
+	describe := func(in core.Input) string {
 		switch {
 		case in.IsSet("produce.series"):
 			return "from produce.series"
 		case in.IsSet("topic.produce"):
-			rate, _ := calc.ParseRate(in.Get("produce")) // derived from topic.produce, which is valid
+			rate, _ := units.ParseRate(in.Get("produce")) // derived from topic.produce, which is valid
 			return rate.Decimal()
 		case in.HasThroughput():
 			return in.Get("produce")
@@ -169,7 +170,7 @@ func (c *MetadataCheck) Throughput() string {
 		return in.Get("produce") + " (assumed)"
 	}
 	text := describe(c.Topics[0].Input)
-	if slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return describe(t.Input) != text }) {
+	if slices.ContainsFunc(c.Topics, func(t core.TopicInput) bool { return describe(t.Input) != text }) {
 		return "varies by topic"
 	}
 	return text
@@ -177,16 +178,16 @@ func (c *MetadataCheck) Throughput() string {
 
 // HasThroughput reports whether every topic has its own throughput.
 func (c *MetadataCheck) HasThroughput() bool {
-	return !slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return !t.Input.HasThroughput() || slices.Contains(c.Unmeasured, t.Name) })
+	return !slices.ContainsFunc(c.Topics, func(t core.TopicInput) bool { return !t.Input.HasThroughput() || slices.Contains(c.Unmeasured, t.Name) })
 }
 
 // Assumed returns the inputs that the result depends on and that nobody specified.
-func (c *MetadataCheck) Assumed() []calc.Assumption {
-	names, lists := make([]string, len(c.Topics)), make([][]calc.Assumption, len(c.Topics))
+func (c *MetadataCheck) Assumed() []core.Assumption {
+	names, lists := make([]string, len(c.Topics)), make([][]core.Assumption, len(c.Topics))
 	for i, t := range c.Topics {
 		add := func(key, why string) {
-			if !t.Input.IsSet(key) && !slices.ContainsFunc(lists[i], func(a calc.Assumption) bool { return a.Key == key }) {
-				lists[i] = append(lists[i], calc.Assumption{Key: key, Value: t.Input.Get(key), Why: why})
+			if !t.Input.IsSet(key) && !slices.ContainsFunc(lists[i], func(a core.Assumption) bool { return a.Key == key }) {
+				lists[i] = append(lists[i], core.Assumption{Key: key, Value: t.Input.Get(key), Why: why})
 			}
 		}
 		names[i] = t.Name
@@ -203,9 +204,9 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 		}
 		add("partitions", "No partition count was specified.")
 	}
-	var tiering []calc.Assumption
+	var tiering []core.Assumption
 	if c.AssumedTiering != nil {
-		tiering = []calc.Assumption{{Key: tieringKey, Value: "true", Why: "Nothing turns tiered storage on. Without it, there is no remote log metadata to check."}}
+		tiering = []core.Assumption{{Key: tieringKey, Value: "true", Why: "Nothing turns tiered storage on. Without it, there is no remote log metadata to check."}}
 	}
 	return slices.Concat(tiering, c.assumedOfLink(), c.assumedOfMetadata(), cluster.MergeAssumptions(provider.MergeAssumptions(names, lists), c.counts), c.defaults)
 }
@@ -213,10 +214,10 @@ func (c *MetadataCheck) Assumed() []calc.Assumption {
 const addBrokerConfig = "Add server.properties, or use the output of kafka-configs.sh --describe --all."
 
 // assumedOfMetadata returns the assumptions about the retention of the metadata topic.
-func (c *MetadataCheck) assumedOfMetadata() []calc.Assumption {
-	var all []calc.Assumption
+func (c *MetadataCheck) assumedOfMetadata() []core.Assumption {
+	var all []core.Assumption
 	add := func(key, value, why string) {
-		all = append(all, calc.Assumption{Key: calc.MetadataTopicName + ":" + key, Value: value, Why: why})
+		all = append(all, core.Assumption{Key: core.MetadataTopicName + ":" + key, Value: value, Why: why})
 	}
 	in := c.Topics[0].Input
 	// brokersSet reports whether a broker setting is known, from a file or from the command line.
@@ -243,17 +244,17 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 	for i := range c.inv.Topics {
 		read[c.inv.Topics[i].Name] = &c.inv.Topics[i]
 	}
-	if metadata := read[calc.MetadataTopicName]; metadata != nil {
+	if metadata := read[core.MetadataTopicName]; metadata != nil {
 		c.takeMetadataTopic(metadata)
 	}
 	topics := withCreated(m.Description)
 	for i := range topics {
 		source := &topics[i]
 		declared := read[source.Name] != nil || source.Place.Path != "" || cluster.Unnamed(source) || named[source.Name]
-		if !declared || source.Name == calc.MetadataTopicName && (s.link == nil || i > 0) {
+		if !declared || source.Name == core.MetadataTopicName && (s.link == nil || i > 0) {
 			continue
 		}
-		t := calc.TopicInput{Name: source.Name, Input: cluster.InputOf(m.Description, source)}
+		t := core.TopicInput{Name: source.Name, Input: cluster.InputOf(m.Description, source)}
 		if read[t.Name] != nil {
 			t.ID = read[t.Name].ID
 		} else if cluster.Unnamed(source) {
@@ -282,7 +283,7 @@ func (c *MetadataCheck) takeTopics(s *Scenario, m *cluster.Merged) {
 		c.LacksTopics = s.link == nil && !names.HasKey(s.Settings, "retention.ms")
 		c.Warnings = append(c.Warnings, "the files contain no topics, so one tiered topic with one partition and the broker config is assumed; add the output of kafka-topics.sh --describe")
 	}
-	c.Topics = []calc.TopicInput{{Input: in}}
+	c.Topics = []core.TopicInput{{Input: in}}
 	c.standsIn = true
 }
 
@@ -294,7 +295,7 @@ func (c *MetadataCheck) assumeTiering(s *Scenario) {
 	if s.typedTopics.names != nil && len(c.Topics) > 0 {
 		isTyped = len(s.Files) == 0 || isAboutTiering(c.Topics[0].Input, s.Settings)
 	}
-	if !c.standsIn && !isTyped || slices.ContainsFunc(c.Topics, func(t calc.TopicInput) bool { return isTiered(t.Input) }) {
+	if !c.standsIn && !isTyped || slices.ContainsFunc(c.Topics, func(t core.TopicInput) bool { return isTiered(t.Input) }) {
 		return
 	}
 	for i := range c.Topics {
@@ -305,28 +306,28 @@ func (c *MetadataCheck) assumeTiering(s *Scenario) {
 			continue
 		}
 		_ = t.Input.Set(tieringKey, "true") // a valid value
-		c.AssumedTiering = append(c.AssumedTiering, calc.Pair{Key: names.WithTopic(t.Name, tieringKey), Value: "true"})
+		c.AssumedTiering = append(c.AssumedTiering, core.Pair{Key: names.WithTopic(t.Name, tieringKey), Value: "true"})
 	}
 }
 
 // isAboutTiering reports whether a broker config uses tiered storage, or typed settings describe a topic to check.
-func isAboutTiering(in calc.Input, typed []calc.Pair) bool {
+func isAboutTiering(in core.Input, typed []core.Pair) bool {
 	isRemote := func(key string) bool { return strings.Contains(key, "remote") || strings.Contains(key, "local.") }
-	if slices.ContainsFunc(typed, func(p calc.Pair) bool { return isRemote(p.Key) || p.Key == "restart.all" }) {
+	if slices.ContainsFunc(typed, func(p core.Pair) bool { return isRemote(p.Key) || p.Key == "restart.all" }) {
 		return true
 	}
 	if enabled, given := in.Given("remote.log.storage.system.enable"); given {
 		return strings.EqualFold(strings.TrimSpace(enabled), "true")
 	}
-	if slices.ContainsFunc(calc.Settings(), func(s calc.Setting) bool { return isRemote(s.Key) && in.IsSet(s.Key) }) {
+	if slices.ContainsFunc(core.Settings(), func(s core.Setting) bool { return isRemote(s.Key) && in.IsSet(s.Key) }) {
 		return true
 	}
-	return slices.ContainsFunc(typed, func(p calc.Pair) bool { return p.Key != "kafka.version" && !isServiceOption(p.Key) }) && valueOf(typed, "disk") == ""
+	return slices.ContainsFunc(typed, func(p core.Pair) bool { return p.Key != "kafka.version" && !isServiceOption(p.Key) }) && valueOf(typed, "disk") == ""
 }
 
 // complete takes the broker count from the files if the user sets none, and the retention that the metadata topic inherits.
 func (c *MetadataCheck) complete(d *cluster.Description) {
-	var broker calc.Input // broker settings from the files and the user
+	var broker core.Input // broker settings from the files and the user
 	for i := range c.Topics {
 		in := &c.Topics[i].Input
 		if declared := c.inv.BrokerCount() > 0 || cluster.DescribesBrokers(d); declared && !in.IsSet("brokers") {
@@ -336,7 +337,7 @@ func (c *MetadataCheck) complete(d *cluster.Description) {
 	}
 	if c.inherits {
 		broker.Reset("retention.ms")
-		c.Own = append(c.Own, calc.Pair{Key: "retention.ms", Value: broker.Get("retention.ms")})
+		c.Own = append(c.Own, core.Pair{Key: "retention.ms", Value: broker.Get("retention.ms")})
 	}
 }
 
@@ -344,13 +345,13 @@ func (c *MetadataCheck) complete(d *cluster.Description) {
 func (c *MetadataCheck) takeMetadataTopic(read *inventory.Topic) {
 	c.metadata = read
 	for _, s := range read.Settings {
-		c.Own = append(c.Own, calc.Pair{Key: s.Key, Value: s.Value})
+		c.Own = append(c.Own, core.Pair{Key: s.Key, Value: s.Value})
 	}
 	if n := read.Partitions; n != nil {
-		c.Own = append(c.Own, calc.Pair{Key: "partitions", Value: strconv.FormatInt(n.N, 10)})
+		c.Own = append(c.Own, core.Pair{Key: "partitions", Value: strconv.FormatInt(n.N, 10)})
 	}
 	if n := read.Replication; n != nil {
-		c.Own = append(c.Own, calc.Pair{Key: "replication.factor", Value: strconv.FormatInt(n.N, 10)})
+		c.Own = append(c.Own, core.Pair{Key: "replication.factor", Value: strconv.FormatInt(n.N, 10)})
 	}
 	// Brokers set retention.ms when they create the topic, and Kafka's tools print every override.
 	_, set := read.Setting("retention.ms")
@@ -374,7 +375,7 @@ func (c *MetadataCheck) explainOwn() {
 	}
 	if value, _ := c.ownOf("retention.ms"); c.inherits {
 		c.Warnings = append(c.Warnings, fmt.Sprintf("%s: %s has no retention.ms override, so the broker default applies: %s. Set %s:retention.ms to -1 or to the recommended value",
-			c.metadata.File, calc.MetadataTopicName, value, calc.MetadataTopicName))
+			c.metadata.File, core.MetadataTopicName, value, core.MetadataTopicName))
 	}
 	const prefix = "rlmm.config.remote.log.metadata.topic."
 	for _, k := range [...]struct{ brokers, own string }{{"retention.ms", "retention.ms"}, {"num.partitions", "partitions"}, {"replication.factor", "replication.factor"}} {
@@ -385,22 +386,22 @@ func (c *MetadataCheck) explainOwn() {
 		given, ok := c.Topics[0].Input.Given(prefix + k.brokers)
 		if ok && !sameNumber(own, given) {
 			c.Warnings = append(c.Warnings, fmt.Sprintf("%s%s=%s is ignored: brokers use it only to create %s, which already has %s=%s. To check another value, set %s:%s=%s",
-				prefix, k.brokers, textfmt.Clip(given, 40), calc.MetadataTopicName, k.own, textfmt.Clip(own, 40), calc.MetadataTopicName, k.own, textfmt.Clip(given, 40)))
+				prefix, k.brokers, textfmt.Clip(given, 40), core.MetadataTopicName, k.own, textfmt.Clip(own, 40), core.MetadataTopicName, k.own, textfmt.Clip(given, 40)))
 		}
 	}
 }
 
 // sameNumber reports whether two texts are the same time or count.
 func sameNumber(a, b string) bool {
-	x, errX := calc.ParseMillis(a)
-	y, errY := calc.ParseMillis(b)
+	x, errX := units.ParseMillis(a)
+	y, errY := units.ParseMillis(b)
 	return a == b || errX == nil && errY == nil && x == y
 }
 
 // set applies one of the typed settings to its topics: all, or one for NAME:key=value. It collects problems in c.
-func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair) {
+func (c *MetadataCheck) set(p core.Pair, topics []*core.Input, typed []core.Pair) {
 	name, key, one := names.CutTopic(p.Key)
-	if one && name == calc.MetadataTopicName {
+	if one && name == core.MetadataTopicName {
 		c.setOwn(p, key)
 		return
 	}
@@ -422,9 +423,9 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair
 		if meant := cluster.MeantInternal(name); meant != "" {
 			hint = fmt.Sprintf("did you mean %s?", meant)
 		}
-		c.Problems = append(c.Problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: "unknown topic", Hint: hint})
+		c.Problems = append(c.Problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: "unknown topic", Hint: hint})
 	case wrong != nil:
-		for _, e := range calc.Problems(wrong) {
+		for _, e := range core.Problems(wrong) {
 			e.Key = p.Key
 			c.Problems = append(c.Problems, e)
 		}
@@ -432,18 +433,18 @@ func (c *MetadataCheck) set(p calc.Pair, topics []*calc.Input, typed []calc.Pair
 }
 
 // setOwn applies a setting to the metadata topic.
-func (c *MetadataCheck) setOwn(p calc.Pair, key string) {
-	c.Own = append(c.Own, calc.Pair{Key: key, Value: p.Value})
+func (c *MetadataCheck) setOwn(p core.Pair, key string) {
+	c.Own = append(c.Own, core.Pair{Key: key, Value: p.Value})
 	if key == "retention.ms" {
 		c.inherits = false
 	}
-	row, _, known := calc.SettingOf(key)
-	var wrong *calc.FieldError
-	var in calc.Input
+	row, _, known := core.SettingOf(key)
+	var wrong *units.FieldError
+	var in core.Input
 	switch err := in.Set(key, p.Value); {
 	case errors.As(err, &wrong):
 	case !known || row.Broker || row.Own && key != "partitions" && key != "replication.factor":
-		wrong = &calc.FieldError{Value: p.Value, Problem: "is not a topic setting", Hint: "remove the topic name"}
+		wrong = &units.FieldError{Value: p.Value, Problem: "is not a topic setting", Hint: "remove the topic name"}
 	default:
 		return
 	}

@@ -5,12 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // MetadataRisk is what the check of __remote_log_metadata says about a scenario whose question is another one.
@@ -24,10 +25,10 @@ type MetadataRisk struct {
 	// HasTopics is false if a topic with the broker defaults stands in for the tiered topics.
 	HasTopics bool
 
-	Topics    []string    // those that are concerned, the longest retention first; a topic without a name is ""
-	Kept      calc.Millis // the longest retention of a tiered topic; negative if it is unlimited
-	Retention calc.Millis // of the metadata topic; negative if it is unlimited
-	Advised   calc.Millis // a safe retention for it; negative if only an unlimited one is safe
+	Topics    []string     // those that are concerned, the longest retention first; a topic without a name is ""
+	Kept      units.Millis // the longest retention of a tiered topic; negative if it is unlimited
+	Retention units.Millis // of the metadata topic; negative if it is unlimited
+	Advised   units.Millis // a safe retention for it; negative if only an unlimited one is safe
 }
 
 // TooShort reports whether the retention time of the metadata is a cause of the risk.
@@ -49,17 +50,17 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 	}
 	s.applyServiceDefaults(c.Topics)
 	topics := slices.Clone(c.Topics)
-	stable.Sort(topics, func(a, b calc.TopicInput) int { return cmp.Compare(keptFor(b), keptFor(a)) })
-	check, err := calc.NewMetadataCheckWith(c.Topics, c.Own, wanted)
+	stable.Sort(topics, func(a, b core.TopicInput) int { return cmp.Compare(keptFor(b), keptFor(a)) })
+	check, err := core.NewMetadataCheckWith(c.Topics, c.Own, wanted)
 	if err != nil { // there are too many topics, or the check rejects a setting that the question accepts
-		check, err = calc.NewMetadataCheckWith([]calc.TopicInput{retentionOnly(topics[0])}, c.Own, wanted)
+		check, err = core.NewMetadataCheckWith([]core.TopicInput{retentionOnly(topics[0])}, c.Own, wanted)
 	}
 	if err != nil {
 		return nil
 	}
 	c.Check = &check
 	f, err := c.Run(func(int64) bool { return wanted() })
-	if err != nil || !wanted() || f.Verdict == calc.VerdictUnbounded {
+	if err != nil || !wanted() || f.Verdict == core.VerdictUnbounded {
 		return nil
 	}
 	risk := riskOf(&f, topics)
@@ -68,52 +69,52 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 }
 
 // riskOf summarizes a finding. The topic with the longest retention is the first.
-func riskOf(f *calc.MetadataFinding, topics []calc.TopicInput) *MetadataRisk {
+func riskOf(f *core.MetadataFinding, topics []core.TopicInput) *MetadataRisk {
 	tooShort := f.Retention >= 0 && (!f.Least.OK || f.Retention < f.Least.Time)
 	r := &MetadataRisk{
-		Orphans: tooShort || f.Verdict == calc.VerdictAtRisk, SizeLimited: f.Config.Log.RetentionBytes >= 0,
+		Orphans: tooShort || f.Verdict == core.VerdictAtRisk, SizeLimited: f.Config.Log.RetentionBytes >= 0,
 		Kept: keptFor(topics[0]), Retention: f.Retention, Advised: f.Retention, Compacted: f.Config.Log.Compact,
 	}
 	if tooShort {
 		r.Advised = f.Least.Advised
 	}
-	margin := calc.Millis(0)
+	margin := units.Millis(0)
 	if f.Least.OK {
 		margin = f.Least.Time - r.Kept
 	}
 	for i, t := range topics {
 		outlives := tooShort && keptFor(t) > f.Retention-margin
-		orphaned := slices.ContainsFunc(f.Topics, func(risk calc.TopicRisk) bool { return risk.Name == t.Name && risk.AtRisk() })
+		orphaned := slices.ContainsFunc(f.Topics, func(risk core.TopicRisk) bool { return risk.Name == t.Name && risk.AtRisk() })
 		if outlives || orphaned || i == 0 && tooShort {
 			r.Topics = append(r.Topics, t.Name)
 		}
 	}
-	if r.Kept == calc.Never {
-		r.Kept = calc.Unlimited
+	if r.Kept == units.Never {
+		r.Kept = units.Unlimited
 	}
 	return r
 }
 
-// keptFor returns the retention.ms of a topic, or [calc.Never] if it has no limit.
-func keptFor(t calc.TopicInput) calc.Millis {
+// keptFor returns the retention.ms of a topic, or [units.Never] if it has no limit.
+func keptFor(t core.TopicInput) units.Millis {
 	text, _ := t.Input.KafkaValue("retention.ms")
-	kept, err := calc.ParseMillis(text)
+	kept, err := units.ParseMillis(text)
 	if err != nil || kept < 0 {
-		return calc.Never
+		return units.Never
 	}
 	return kept
 }
 
 // retentionOnly returns one partition of a topic, with only the settings that decide how long metadata must be retained.
-func retentionOnly(t calc.TopicInput) calc.TopicInput {
-	var in calc.Input
+func retentionOnly(t core.TopicInput) core.TopicInput {
+	var in core.Input
 	for _, key := range []string{"kafka.version", "remote.storage.enable", "retention.ms", "message.timestamp.type", effect.MetadataRetention} {
 		_ = in.Set(key, t.Input.Get(key)) // the check validates it
 	}
 	if value, given := t.Input.Given("log.retention.bytes"); given {
 		_ = in.Set("log.retention.bytes", value)
 	}
-	return calc.TopicInput{Name: t.Name, Input: in}
+	return core.TopicInput{Name: t.Name, Input: in}
 }
 
 // mayBeTiered is false if the input certainly has no tiered topic. It spares most inputs a merge.

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
 
-const metadataScope = calc.MetadataTopicName + ":"
+const metadataScope = core.MetadataTopicName + ":"
 
 // MetadataSettings returns the configs that the user has specified for __remote_log_metadata, without its name.
 func (s *Scenario) MetadataSettings() (own link.Pairs) {
@@ -24,7 +24,7 @@ func (s *Scenario) MetadataSettings() (own link.Pairs) {
 		return own
 	}
 	for _, row := range link.TieredList.Parse(s.link.options.Get(link.TieredTopics)) {
-		if strings.TrimSpace(row[link.NameColumn]) == calc.MetadataTopicName {
+		if strings.TrimSpace(row[link.NameColumn]) == core.MetadataTopicName {
 			own = link.Override(own, link.TieredList.Settings(row))
 		}
 	}
@@ -42,5 +42,5 @@ func (s *Scenario) hasMetadataProperty() bool {
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.
 func WithoutMetadataSettings(in *Input) {
-	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p calc.Pair) bool { return strings.HasPrefix(p.Key, metadataScope) })
+	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool { return strings.HasPrefix(p.Key, metadataScope) })
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -20,7 +20,7 @@ type typedTopics struct {
 	// hasUnnamed reports that the settings without a name describe a topic too, as partitions=5 does beside new:partitions=1.
 	hasUnnamed bool
 	// inferredFrom is not nil if that topic has no quantity of its own. It exists because no named topic uses these settings.
-	inferredFrom []calc.Pair
+	inferredFrom []core.Pair
 	files        int // how many the input had; none of them lists topics
 }
 
@@ -34,7 +34,7 @@ func (t typedTopics) all() []string {
 
 // createNamedTopics adds a topic for each name in the settings, unless other input lists the topics. An unknown name is then more
 // likely a misspelling, and the merge reports it.
-func (in *Input) createNamedTopics(settings []calc.Pair) {
+func (in *Input) createNamedTopics(settings []core.Pair) {
 	isListed := in.Document != nil || in.link != nil || in.Defaults != nil || int64(len(in.Topics)) > in.words.equalTopics
 	if in.loaded || isListed || in.filesMayHaveTopics() || names.HasKey(settings, "topic.name") {
 		return
@@ -71,7 +71,7 @@ func (in *Input) filesMayHaveTopics() bool {
 // addUnnamed decides whether the settings without a name describe a topic of their own. They do if every named topic overrides one of
 // them: "retention=90d audit:retention=7d" means 90 days, except for audit. But if only named topics have data, they are the whole
 // cluster, and the default is unused. An exported change has only the topics that it names.
-func (t *typedTopics) addUnnamed(settings []calc.Pair, topicNames []string, isChange bool) {
+func (t *typedTopics) addUnnamed(settings []core.Pair, topicNames []string, isChange bool) {
 	var hasData, namedHaveData, hasSizeLimit bool
 	for _, p := range settings {
 		isNamed := names.HasTopic(p.Key)
@@ -81,7 +81,7 @@ func (t *typedTopics) addUnnamed(settings []calc.Pair, topicNames []string, isCh
 	}
 	left := overriddenByAll(settings, topicNames)
 	hasFigure := func(figure string) bool {
-		return slices.ContainsFunc(left, func(p calc.Pair) bool { return figureOf(p.Key) == figure })
+		return slices.ContainsFunc(left, func(p core.Pair) bool { return figureOf(p.Key) == figure })
 	}
 	switch {
 	case hasFigure("topic.produce"), hasFigure("topic.size"):
@@ -94,11 +94,11 @@ func (t *typedTopics) addUnnamed(settings []calc.Pair, topicNames []string, isCh
 }
 
 // namesIn returns the valid topic names that some settings start with.
-func namesIn(settings []calc.Pair) (topicNames []string) {
+func namesIn(settings []core.Pair) (topicNames []string) {
 	seen := map[string]bool{"was": true} // was:key=value is the state before a change
 	for _, p := range settings {
 		name, _, isNamed := names.CutTopic(p.Key)
-		if isNamed && !seen[name] && !IsDirSize(p.Key) && calc.CheckTopicName(name) == nil {
+		if isNamed && !seen[name] && !IsDirSize(p.Key) && core.CheckTopicName(name) == nil {
 			seen[name] = true
 			topicNames = append(topicNames, name)
 		}
@@ -107,13 +107,13 @@ func namesIn(settings []calc.Pair) (topicNames []string) {
 }
 
 // defaultsFirst moves the settings for one topic behind the others, so that they win wherever they were typed.
-func defaultsFirst(settings []calc.Pair) []calc.Pair {
-	isNamed := func(p calc.Pair) bool { return names.HasTopic(strings.TrimPrefix(p.Key, "was:")) }
-	return append(without(settings, isNamed), without(settings, func(p calc.Pair) bool { return !isNamed(p) })...)
+func defaultsFirst(settings []core.Pair) []core.Pair {
+	isNamed := func(p core.Pair) bool { return names.HasTopic(strings.TrimPrefix(p.Key, "was:")) }
+	return append(without(settings, isNamed), without(settings, func(p core.Pair) bool { return !isNamed(p) })...)
 }
 
 // givenTo returns the settings with the name of each topic before those that isMeant selects. A topic's own value stays.
-func givenTo(settings []calc.Pair, isMeant func(calc.Pair) bool, topics ...string) (named []calc.Pair) {
+func givenTo(settings []core.Pair, isMeant func(core.Pair) bool, topics ...string) (named []core.Pair) {
 	for _, p := range settings {
 		if !isMeant(p) {
 			named = append(named, p)
@@ -121,7 +121,7 @@ func givenTo(settings []calc.Pair, isMeant func(calc.Pair) bool, topics ...strin
 		}
 		for _, topic := range topics {
 			if key := topic + ":" + p.Key; !names.HasKey(settings, key) {
-				named = append(named, calc.Pair{Key: key, Value: p.Value})
+				named = append(named, core.Pair{Key: key, Value: p.Value})
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func (s *Scenario) WithNewTopics() *Scenario {
 		}
 		return s.Edited(func(in *Input) { in.createdLater = names })
 	}
-	hasData := s.Series != nil || slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+	hasData := s.Series != nil || slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
 		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
 	})
 	if !s.typedTopics.hasUnnamed || s.typedTopics.inferredFrom != nil || hasData || s.AddDir != "" || s.Given("survive", "placement") != nil {
@@ -167,13 +167,13 @@ func (s *Scenario) WithNewTopics() *Scenario {
 // hasOnlyCounts reports whether the whole input is partitions, replicas, brokers, and log directories without a size.
 func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
-	isOther := func(p calc.Pair) bool { return !slices.Contains(counts, names.WithoutTopic(p.Key)) }
+	isOther := func(p core.Pair) bool { return !slices.Contains(counts, names.WithoutTopic(p.Key)) }
 	isTyped := len(s.Files) == 0 && s.Series == nil && s.Document == nil && s.link == nil && s.AddDir == ""
 	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Settings, isOther) && s.PathsWithoutSizes() == nil
 }
 
 // InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.
-func (in *Input) InferredFrom() []calc.Pair { return in.typedTopics.inferredFrom }
+func (in *Input) InferredFrom() []core.Pair { return in.typedTopics.inferredFrom }
 
 // WithoutInferredTopic returns the scenario without the topic of [Input.InferredFrom], which no export may create.
 func (s *Scenario) WithoutInferredTopic() *Scenario {
@@ -196,7 +196,7 @@ func (s *Scenario) withTypedRetention() *Scenario {
 	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Topics, cluster.DefaultTopic) {
 		return s
 	}
-	left := without(overriddenByAll(s.Settings, s.Topics), func(p calc.Pair) bool { return !isRetention(figureOf(p.Key)) })
+	left := without(overriddenByAll(s.Settings, s.Topics), func(p core.Pair) bool { return !isRetention(figureOf(p.Key)) })
 	if len(left) == 0 {
 		return s
 	}
@@ -206,4 +206,4 @@ func (s *Scenario) withTypedRetention() *Scenario {
 	})
 }
 
-func isTopicSetting(p calc.Pair) bool { return link.IsTopicSetting(p.Key) }
+func isTopicSetting(p core.Pair) bool { return link.IsTopicSetting(p.Key) }

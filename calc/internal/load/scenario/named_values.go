@@ -3,9 +3,10 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the topics that a change is about, so that solving it leaves the others alone.
@@ -33,19 +34,19 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	if delta == nil { // the question reports the problems
 		return n
 	}
-	isOther := func(p calc.Pair) bool { return !slices.Contains(keys, figureOf(names.WithoutTopic(p.Key))) }
+	isOther := func(p core.Pair) bool { return !slices.Contains(keys, figureOf(names.WithoutTopic(p.Key))) }
 	// A plan repeats its values for all topics in each row.
-	forAll := without(s.forAll, func(p calc.Pair) bool { return isOther(p) || HasValue(s.comparison.scenario.forAll, p) })
+	forAll := without(s.forAll, func(p core.Pair) bool { return isOther(p) || HasValue(s.comparison.scenario.forAll, p) })
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.changes, s.SettingsSince(s.comparison.scenario)), isOther) {
 		if key := names.WithoutTopic(p.Key); key == p.Key {
 			forAll = append(forAll, p)
-		} else if !slices.Contains(s.forAll, calc.Pair{Key: key, Value: p.Value}) {
+		} else if !slices.Contains(s.forAll, core.Pair{Key: key, Value: p.Value}) {
 			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true
 		}
 	}
 	if len(hasOwn) > 0 { // beside a topic's own value, a repeated one for all topics names no further topic
-		forAll = without(forAll, func(p calc.Pair) bool {
+		forAll = without(forAll, func(p core.Pair) bool {
 			return !slices.ContainsFunc(delta.Topics(), func(t cluster.TopicChange) bool {
 				if hasOwn[t.Name] || !reachesTopic(p, t, target) {
 					return false
@@ -56,7 +57,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	n.ForAll = len(forAll) > 0
 	for _, t := range delta.Topics() {
-		reaches := func(p calc.Pair) bool { return reachesTopic(p, t, target) }
+		reaches := func(p core.Pair) bool { return reachesTopic(p, t, target) }
 		switch {
 		case t.Was == nil && hasOwn[t.Name], t.Was != nil && changesValue(t, target), slices.ContainsFunc(forAll, reaches):
 			n.Set = append(n.Set, t.Name)
@@ -71,8 +72,8 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 }
 
 // reachesTopic reports whether a setting without a name is the value of a topic that a question solves for.
-func reachesTopic(p calc.Pair, t cluster.TopicChange, target string) bool {
-	if rate, err := calc.ParseRate(p.Value); target == "throughput" {
+func reachesTopic(p core.Pair, t cluster.TopicChange, target string) bool {
+	if rate, err := units.ParseRate(p.Value); target == "throughput" {
 		return err == nil && t.Produce == rate
 	}
 	timeKey, sizeKey := t.Log.LocalRetentionKeys()

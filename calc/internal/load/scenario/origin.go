@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -57,8 +57,8 @@ func (t StatedTopic) Origin(key string) Origin {
 }
 
 // IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
-func (t StatedTopic) IsPastedDefault(p calc.Pair) bool {
-	row, _, _ := calc.SettingOf(p.Key)
+func (t StatedTopic) IsPastedDefault(p core.Pair) bool {
+	row, _, _ := core.SettingOf(p.Key)
 	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
@@ -77,7 +77,7 @@ func (t StatedTopic) lists(list, key string) bool {
 
 // With returns the topic's own settings that have one of some origins.
 func (t StatedTopic) With(origins ...Origin) link.Pairs {
-	return without(t.Settings, func(p calc.Pair) bool {
+	return without(t.Settings, func(p core.Pair) bool {
 		return !link.IsTopicSetting(p.Key) || !slices.Contains(origins, t.Origin(p.Key))
 	})
 }
@@ -112,14 +112,14 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	l.addOrigins(s, "")
 	_, shared := link.SplitSettings(l.Shared)
 	// A baseline may have corrected the files. The value of the files is then a change.
-	var corrected []calc.Pair
+	var corrected []core.Pair
 	if s.base != nil {
 		corrected = s.base.SettingsSince(s)
 	}
-	isUnchanged := func(today Today, p calc.Pair) bool {
+	isUnchanged := func(today Today, p core.Pair) bool {
 		return HasValue(today.Brokers, p) && !names.HasKey(corrected, p.Key)
 	}
-	shared = without(shared, func(p calc.Pair) bool { return isUnchanged(s.Today(""), p) })
+	shared = without(shared, func(p core.Pair) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
 		if s.IsDiskUsage(t.Name) {
@@ -134,7 +134,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		}
 		today := s.Today(t.Name)
 		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
-		typed = without(typed, func(p calc.Pair) bool { return isUnchanged(today, p) })
+		typed = without(typed, func(p core.Pair) bool { return isUnchanged(today, p) })
 		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(shared, typed), Today: today, Runs: runs[t.Name]})
 	}
 	return topics, c.Warnings, nil
@@ -174,7 +174,7 @@ func (s *Scenario) LinkTopic(name string) StatedTopic {
 }
 
 // with returns the rows of a plan with a change. A row that it adds starts from the defaults.
-func (l *linkInput) with(settings, defaults []calc.Pair) *linkInput {
+func (l *linkInput) with(settings, defaults []core.Pair) *linkInput {
 	rows := cmp.Or(l.changed, l)
 	d := planfile.Document{Cluster: rows.settings}
 	for _, t := range rows.topics {

@@ -5,7 +5,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/newer"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what the outputs in the files leave open.
@@ -55,12 +56,12 @@ func gapOfSkipped(n inventory.Notice) gap.Gap {
 }
 
 // GapOfReplaced returns the gap for a replaced output in which a disk is above the usage limit.
-func GapOfReplaced(where, disk string, used, size calc.Bytes) gap.Gap {
+func GapOfReplaced(where, disk string, used, size units.Bytes) gap.Gap {
 	level := format.Share(min(used, size), size)
 	return gap.Gap{
 		Missing: fmt.Sprintf("proof that the earlier %s is outdated", level), About: gap.Usage, Aside: true,
 		Next: gap.Do(fmt.Sprintf("remove %s, if that output is outdated", where)),
-		Says: fmt.Sprintf("A replaced output shows %s at %s, and no date proves that it is older.", calc.Printable(disk), level),
+		Says: fmt.Sprintf("A replaced output shows %s at %s, and no date proves that it is older.", core.Printable(disk), level),
 	}
 }
 
@@ -73,7 +74,7 @@ func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 		}
 		id, dir := newer.ParseDir(n.Subject)
 		size := sizeOfDir(d, id, dir)
-		var now calc.Bytes
+		var now units.Bytes
 		for _, replica := range s.Inventory.Sizes {
 			if size > 0 && replica.Broker != nil && *replica.Broker == id && replica.Dir == dir {
 				now += replica.Bytes
@@ -88,7 +89,7 @@ func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 }
 
 // sizeOfDir returns the size of a log directory, or else of the smallest one. It is 0 if none is known.
-func sizeOfDir(d *cluster.Description, broker int32, name string) (smallest calc.Bytes) {
+func sizeOfDir(d *cluster.Description, broker int32, name string) (smallest units.Bytes) {
 	for _, b := range d.Brokers {
 		for _, dir := range b.Dirs {
 			if b.ID == broker && path.Clean(dir.Path) == path.Clean(name) {

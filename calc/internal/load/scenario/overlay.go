@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -38,7 +38,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
 		return o
 	}
-	name, was, now := calc.Printable(topic.Name), old.Topics[topic.Name], added.Topics[topic.Name]
+	name, was, now := core.Printable(topic.Name), old.Topics[topic.Name], added.Topics[topic.Name]
 	if now == nil {
 		o.Kept = append(o.Kept, fmt.Sprintf("the added files lack topic %s, so it stays as in the baseline; %s", name, useBefore))
 		return o
@@ -59,7 +59,7 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 	}
 	for _, p := range baseline.Inventory.Pools {
 		if slices.ContainsFunc(s.Inventory.Pools, func(now inventory.Pool) bool { return now.Name == p.Name && now.File == p.File }) {
-			kept = append(kept, fmt.Sprintf("the added files lack node pool %s, so its brokers stay; %s", calc.Printable(p.Name), useBefore))
+			kept = append(kept, fmt.Sprintf("the added files lack node pool %s, so its brokers stay; %s", core.Printable(p.Name), useBefore))
 		}
 	}
 	return kept
@@ -68,7 +68,7 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 // missingKeys returns the keys of the simulated settings that neither the added files nor the user's settings have.
 func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
-		row, _, _ := calc.SettingOf(v.Key)
+		row, _, _ := core.SettingOf(v.Key)
 		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !names.HasKey(s.Settings, v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
@@ -98,9 +98,9 @@ func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 	})
 	if removed != nil {
 		o.Removed = append(o.Removed, fmt.Sprintf("%s: topic %s is declared again without %s, so the defaults apply",
-			newFile, calc.Printable(topic), textfmt.And(removed)))
+			newFile, core.Printable(topic), textfmt.And(removed)))
 	}
-	o.keep("topic "+calc.Printable(topic), without(keys, func(key string) bool { return slices.Contains(removed, key) }))
+	o.keep("topic "+core.Printable(topic), without(keys, func(key string) bool { return slices.Contains(removed, key) }))
 }
 
 // Preface returns the paragraphs that must precede a text about the difference, because it may not be the one that was meant.

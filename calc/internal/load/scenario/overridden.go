@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the settings without a name that reach no topic, because each has its own value.
@@ -19,18 +20,18 @@ var otherScopes = map[string]string{"produce": "topic.produce", "produce.series"
 
 // figureOf returns one key for all that set the same figure of a topic, or "" if it is no setting.
 func figureOf(key string) string {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	return cmp.Or(otherScopes[row.Key], row.Key)
 }
 
 func isRetention(figure string) bool { return figure == "retention.ms" || figure == "retention.bytes" }
 
 // overriddenByAll returns the settings without a name that the settings of each of some topics override.
-func overriddenByAll(settings []calc.Pair, topics []string) (left []calc.Pair) {
-	own := map[string]calc.Pair{} // by TOPIC:figure
+func overriddenByAll(settings []core.Pair, topics []string) (left []core.Pair) {
+	own := map[string]core.Pair{} // by TOPIC:figure
 	for _, p := range settings {
 		if name, key, isNamed := names.CutTopic(p.Key); isNamed {
-			own[name+":"+figureOf(key)] = calc.Pair{Key: key, Value: p.Value}
+			own[name+":"+figureOf(key)] = core.Pair{Key: key, Value: p.Value}
 		}
 	}
 	if len(own) == 0 || len(topics) == 0 {
@@ -61,7 +62,7 @@ func deletes(policy string) bool {
 }
 
 // replaces reports whether a topic's own setting takes the place of a shared one for the same figure.
-func replaces(own, shared calc.Pair) bool {
+func replaces(own, shared core.Pair) bool {
 	figure := figureOf(shared.Key)
 	if figure == "topic.produce" || figure == "topic.size" || shared.Key == "partitions" && own.Key == shared.Key {
 		return true // even an equal quantity is that of another topic
@@ -69,7 +70,7 @@ func replaces(own, shared calc.Pair) bool {
 	if otherScopes[own.Key] != otherScopes[shared.Key] {
 		return true
 	}
-	row, _, _ := calc.SettingOf(shared.Key)
+	row, _, _ := core.SettingOf(shared.Key)
 	alone, _ := link.Input(link.Pairs{shared}).KafkaValue(row.Key)
 	both, _ := link.Input(link.Pairs{shared, own}).KafkaValue(row.Key) // a broker's key does not override a topic config
 	return alone != both
@@ -78,14 +79,14 @@ func replaces(own, shared calc.Pair) bool {
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
-	unreached := without(s.Settings, func(p calc.Pair) bool { // of the broker configs that topics inherit
-		_, synonym, _ := calc.SettingOf(p.Key)
+	unreached := without(s.Settings, func(p core.Pair) bool { // of the broker configs that topics inherit
+		_, synonym, _ := core.SettingOf(p.Key)
 		return synonym == nil
 	})
 	for _, t := range withCreated(o.Description) {
 		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
-			unreached = without(unreached, func(p calc.Pair) bool {
+			unreached = without(unreached, func(p core.Pair) bool {
 				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Key)
 				return !shadowed
 			})
@@ -93,10 +94,10 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	}
 	left := overriddenByAll(s.Settings, topics)
 	if topics != nil {
-		left = append(left, without(unreached, func(p calc.Pair) bool { return slices.Contains(left, p) })...)
+		left = append(left, without(unreached, func(p core.Pair) bool { return slices.Contains(left, p) })...)
 	}
 	if o.Selected >= 0 {
-		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p calc.Pair) bool { return !s.isOfSelected(p.Key) })...)
+		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p core.Pair) bool { return !s.isOfSelected(p.Key) })...)
 	}
 	for _, p := range left {
 		if !slices.Contains(s.arguments, p) { // the rows of a plan repeat it
@@ -107,15 +108,15 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 }
 
 // shadowOf returns the setting that overrides a broker config, such as log.retention.ms for log.retention.hours.
-func shadowOf(in calc.Input, brokerKey string) (by calc.Pair, shadowed bool) {
-	row, _, _ := calc.SettingOf(brokerKey)
+func shadowOf(in core.Input, brokerKey string) (by core.Pair, shadowed bool) {
+	row, _, _ := core.SettingOf(brokerKey)
 	keys := []string{row.Key}
 	for _, s := range row.Inherits {
 		keys = append(keys, s.Key)
 	}
 	for _, key := range keys[:slices.Index(keys, brokerKey)] {
 		if value, given := in.Given(key); given && value != in.Get(brokerKey) {
-			return calc.Pair{Key: key, Value: value}, true
+			return core.Pair{Key: key, Value: value}, true
 		}
 	}
 	return by, false
@@ -146,7 +147,7 @@ type Override struct {
 	By      string // the key that wins
 	// Instead is the topic config with the value of the change. It is empty unless the user has typed By, because a file shows an
 	// override that somebody has chosen.
-	Instead calc.Pair
+	Instead core.Pair
 	Deletes bool // Instead deletes records
 }
 
@@ -158,7 +159,7 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 	}
 	changes := s.SettingsSince(today)
 	for _, p := range changes {
-		if _, synonym, _ := calc.SettingOf(names.WithoutTopic(p.Key)); synonym == nil {
+		if _, synonym, _ := core.SettingOf(names.WithoutTopic(p.Key)); synonym == nil {
 			continue
 		}
 		o, isOverridden := s.overrideOf(p)
@@ -170,14 +171,14 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 }
 
 // overrideOf reports whether another key overrides a broker config for every topic that it is set for.
-func (s *Scenario) overrideOf(p calc.Pair) (o Override, isOverridden bool) {
+func (s *Scenario) overrideOf(p core.Pair) (o Override, isOverridden bool) {
 	topic, key := names.TopicOf(p.Key), names.WithoutTopic(p.Key)
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	value, _ := link.Input(link.Pairs{{Key: key, Value: p.Value}}).KafkaValue(row.Key)
-	if ms, err := calc.ParseMillis(value); err == nil && row.Kind == calc.KindDuration {
+	if ms, err := units.ParseMillis(value); err == nil && row.Kind == core.KindDuration {
 		value = ms.Text()
 	}
-	instead := calc.Pair{Key: names.WithTopic(topic, row.Key), Value: value}
+	instead := core.Pair{Key: names.WithTopic(topic, row.Key), Value: value}
 	d, only := s.Described(Plan{}), cmp.Or(topic, s.Selected)
 	for _, t := range withCreated(d) {
 		if !cluster.IsUserTopic(&t) || only != "" && t.Name != only {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
@@ -14,8 +14,8 @@ import (
 
 // OwnValues returns the baseline's settings, as TOPIC:key, that keep a change without a name from reaching their topics. It returns nil
 // for a setting that [Scenario.With] has not added, and for a default of the brokers, which Kafka never applies to such a topic.
-func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
-	if _, synonym, _ := calc.SettingOf(change.Key); synonym != nil || !s.isChangeForAll(change) {
+func (s *Scenario) OwnValues(change core.Pair) (own []core.Pair) {
+	if _, synonym, _ := core.SettingOf(change.Key); synonym != nil || !s.isChangeForAll(change) {
 		return nil
 	}
 	for _, p := range s.Settings {
@@ -29,14 +29,14 @@ func (s *Scenario) OwnValues(change calc.Pair) (own []calc.Pair) {
 // ChangesAllTopics reports whether [Scenario.With] has added a setting of the topics without a name.
 func (s *Scenario) ChangesAllTopics() bool { return slices.ContainsFunc(s.Settings, s.isChangeForAll) }
 
-func (s *Scenario) isChangeForAll(p calc.Pair) bool {
+func (s *Scenario) isChangeForAll(p core.Pair) bool {
 	figure := figureOf(p.Key)
 	return figure != "" && figure != "horizon" && !cluster.IsBrokerKey(figure) && s.isChanged(p.Key)
 }
 
 // isChanged reports whether a key is among those that [Scenario.With] has added.
 func (s *Scenario) isChanged(key string) bool {
-	return slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return KafkaKey(p.Key) == key })
+	return slices.ContainsFunc(s.changes, func(p core.Pair) bool { return KafkaKey(p.Key) == key })
 }
 
 // ReachingSomeTopic returns the scenario without the values of a baseline that keep a change from reaching any topic.
@@ -44,7 +44,7 @@ func (s *Scenario) ReachingSomeTopic(baseline *Scenario) *Scenario {
 	for _, change := range s.Settings {
 		if own := s.OwnValues(change); own != nil && baseline.eachTopicHas(figureOf(change.Key)) {
 			s = s.Edited(func(in *Input) {
-				in.Settings = without(in.Settings, func(p calc.Pair) bool { return slices.Contains(own, p) })
+				in.Settings = without(in.Settings, func(p core.Pair) bool { return slices.Contains(own, p) })
 				in.warn("%s replaces the value of each topic; use NAME:%[1]s to change one", change.Key)
 			})
 		}
@@ -55,7 +55,7 @@ func (s *Scenario) ReachingSomeTopic(baseline *Scenario) *Scenario {
 // eachTopicHas reports whether a figure was typed with the name of every topic.
 func (s *Scenario) eachTopicHas(figure string) bool {
 	return !slices.ContainsFunc(s.mergeAll(false).Topics, func(t cluster.Topic) bool {
-		return cluster.IsUserTopic(&t) && !slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+		return cluster.IsUserTopic(&t) && !slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
 			key, isOwn := strings.CutPrefix(p.Key, t.Name+":")
 			return isOwn && figureOf(key) == figure
 		})
@@ -65,14 +65,14 @@ func (s *Scenario) eachTopicHas(figure string) bool {
 // OnlyForSelected returns the scenario in which the changes without a name apply to the topic that the user has selected, and the other
 // topics keep the defaults of the baseline. Among typed topics, they would be the default of all, which no answer about one would show.
 func (s *Scenario) OnlyForSelected(baseline *Scenario) *Scenario {
-	isMeant := func(p calc.Pair) bool {
+	isMeant := func(p core.Pair) bool {
 		return s.isChangeForAll(p) && isTopicSetting(p) && !s.isChanged(s.Selected+":"+p.Key)
 	}
 	if s.Selected == "" || s.SharesSettings || len(s.typedTopics.all()) < 2 || !slices.ContainsFunc(s.Settings, isMeant) {
 		return s
 	}
-	defaults := without(baseline.Settings, func(old calc.Pair) bool {
-		return !slices.ContainsFunc(s.Settings, func(p calc.Pair) bool { return isMeant(p) && anyScope.Replace(p.Key) == anyScope.Replace(old.Key) })
+	defaults := without(baseline.Settings, func(old core.Pair) bool {
+		return !slices.ContainsFunc(s.Settings, func(p core.Pair) bool { return isMeant(p) && anyScope.Replace(p.Key) == anyScope.Replace(old.Key) })
 	})
 	return s.Edited(func(in *Input) {
 		in.Settings = append(defaults, givenTo(in.Settings, isMeant, s.Selected)...)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/money"
@@ -16,7 +16,7 @@ import (
 // This file reads the prices, and checks that they can be added up.
 
 // setPrice parses disk.price or broker.price.
-func (g *Goals) setPrice(p calc.Pair) *calc.FieldError {
+func (g *Goals) setPrice(p core.Pair) *units.FieldError {
 	field, most, hint := &g.Prices.PerGiB, int64(1000), "use a number above 0 and up to 1000, such as 0.08 or 0.08USD"
 	if p.Key == goal.BrokerPrice {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
@@ -34,7 +34,7 @@ func (g *Goals) setPrice(p calc.Pair) *calc.FieldError {
 // checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
 func (s *Scenario) checkPrices() {
 	if price := valueOf(s.Settings, goal.BrokerPrice); price != "" && !names.HasKey(s.Settings, goal.Price) {
-		s.InvalidGoals = append(s.InvalidGoals, invalid(calc.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
+		s.InvalidGoals = append(s.InvalidGoals, invalid(core.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
 	}
 	if problem := secondCurrency(s.Settings, s.Settings); problem != nil {
@@ -43,7 +43,7 @@ func (s *Scenario) checkPrices() {
 }
 
 // rejectOtherCurrency refuses a change whose price cannot be compared with today's.
-func (in *Input) rejectOtherCurrency(settings []calc.Pair) {
+func (in *Input) rejectOtherCurrency(settings []core.Pair) {
 	problem := secondCurrency(in.Settings, settings)
 	if problem != nil && names.HasKey(settings, firstCurrency(in.Settings).Key) { // otherwise the changed scenario has both prices
 		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(in.Settings).Value).Name)
@@ -52,7 +52,7 @@ func (in *Input) rejectOtherCurrency(settings []calc.Pair) {
 }
 
 // secondCurrency returns the problem of the first price among some settings that is not in the currency of the known ones, or nil.
-func secondCurrency(known, settings []calc.Pair) *calc.FieldError {
+func secondCurrency(known, settings []core.Pair) *units.FieldError {
 	first := firstCurrency(known)
 	for _, p := range settings {
 		if !isPrice(p) {
@@ -66,15 +66,15 @@ func secondCurrency(known, settings []calc.Pair) *calc.FieldError {
 }
 
 // firstCurrency returns the first price that names a currency. It is empty without one.
-func firstCurrency(settings []calc.Pair) calc.Pair {
+func firstCurrency(settings []core.Pair) core.Pair {
 	for _, p := range settings {
 		if isPrice(p) && figure.CurrencyOf(p.Value).Name != "" {
 			return p
 		}
 	}
-	return calc.Pair{}
+	return core.Pair{}
 }
 
-func isPrice(p calc.Pair) bool {
+func isPrice(p core.Pair) bool {
 	return goal.IsPrice(names.WithoutTopic(p.Key))
 }

@@ -3,18 +3,19 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Review is what is wrong with the input of a question about topics, or worth a warning.
 type Review struct {
 	// Arguments are flags and files that cannot be used. Key is the flag, or "".
-	Arguments []*calc.FieldError
-	Problems  []*calc.FieldError // invalid settings
-	Places    map[*calc.FieldError]inventory.Place
+	Arguments []*units.FieldError
+	Problems  []*units.FieldError // invalid settings
+	Places    map[*units.FieldError]inventory.Place
 	Warnings  []string
 	notices   []inventory.Notice // those of the warnings that are about the files
 	// Unused are the keys of the user's settings for which the merge found no use. A question adds those that it ignores.
@@ -30,20 +31,20 @@ func (r *Review) Failed() bool { return len(r.Arguments)+len(r.Problems) > 0 }
 const FormatsHint = `run "partsize help read" for the supported formats`
 
 func (r *Review) badArgument(flag, value, problem, hint string) {
-	r.Arguments = append(r.Arguments, &calc.FieldError{Key: flag, Value: value, Problem: problem, Hint: hint})
+	r.Arguments = append(r.Arguments, &units.FieldError{Key: flag, Value: value, Problem: problem, Hint: hint})
 }
 
 func (r *Review) has(key string) bool {
-	return slices.ContainsFunc(r.Problems, func(p *calc.FieldError) bool { return p.Key == key })
+	return slices.ContainsFunc(r.Problems, func(p *units.FieldError) bool { return p.Key == key })
 }
 
 // add adds a problem. at may be the zero Place.
-func (r *Review) add(p *calc.FieldError, at inventory.Place) {
+func (r *Review) add(p *units.FieldError, at inventory.Place) {
 	if r.Problems = append(r.Problems, p); at == (inventory.Place{}) {
 		return
 	}
 	if r.Places == nil {
-		r.Places = map[*calc.FieldError]inventory.Place{}
+		r.Places = map[*units.FieldError]inventory.Place{}
 	}
 	r.Places[p] = at
 }
@@ -75,14 +76,14 @@ func (r *Review) addMerge(m *cluster.Merged) {
 }
 
 // nameProblem returns the problem of a topic name that the merge has rejected.
-func nameProblem(name string) *calc.FieldError {
-	switch problems := calc.Problems(calc.CheckTopicName(name)); {
+func nameProblem(name string) *units.FieldError {
+	switch problems := core.Problems(core.CheckTopicName(name)); {
 	case name == "":
-		return &calc.FieldError{Key: "topic.name", Problem: "a topic has no name", Hint: "enter one"}
+		return &units.FieldError{Key: "topic.name", Problem: "a topic has no name", Hint: "enter one"}
 	case problems != nil:
 		return problems[0].At("topic.name", name)
 	}
-	return &calc.FieldError{Key: "topic.name", Value: name, Problem: "is listed twice", Hint: "rename or remove one of them"}
+	return &units.FieldError{Key: "topic.name", Value: name, Problem: "is listed twice", Hint: "rename or remove one of them"}
 }
 
 // addInventory adds the problems of the files, and returns their warnings.
@@ -98,7 +99,7 @@ func (r *Review) addInventory(inv *inventory.Inventory, use inventory.Use) []inv
 func (r *Review) warnFirst(notices []inventory.Notice) {
 	var warnings []string
 	for _, n := range notices {
-		if !slices.ContainsFunc(r.Problems, func(p *calc.FieldError) bool { return p.Key == n.Key && r.Places[p] == n.Place }) {
+		if !slices.ContainsFunc(r.Problems, func(p *units.FieldError) bool { return p.Key == n.Key && r.Places[p] == n.Place }) {
 			warnings = append(warnings, n.String())
 			r.notices = append(r.notices, n)
 		}
@@ -115,8 +116,8 @@ func (r *Review) WarningsWithout(kind kafkaconf.Kind) []string {
 
 // Merge adds the problems and warnings of another review that r does not have.
 func (r *Review) Merge(other *Review) {
-	missing := func(list []*calc.FieldError, p *calc.FieldError) bool {
-		return !slices.ContainsFunc(list, func(q *calc.FieldError) bool { return p.Error() == q.Error() })
+	missing := func(list []*units.FieldError, p *units.FieldError) bool {
+		return !slices.ContainsFunc(list, func(q *units.FieldError) bool { return p.Error() == q.Error() })
 	}
 	r.NoSelection = r.NoSelection || other.NoSelection
 	for _, p := range other.Arguments {

@@ -1,13 +1,14 @@
 package scenario
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ReadChange reads one setting as [Scenario.With] does, and returns its value in plain notation. It is for a value that reaches its
 // question through a link, which accepts more than a command.
-func ReadChange(p calc.Pair) (value string, problem *calc.FieldError) {
+func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 	if isDuration(p) {
 		lasts, problem := ReadDuration(p)
 		return lasts.Text(), problem
@@ -17,7 +18,7 @@ func ReadChange(p calc.Pair) (value string, problem *calc.FieldError) {
 		return StartText(starts), problem
 	}
 	var in Input
-	settings, _ := cutFactors([]calc.Pair{p})
+	settings, _ := cutFactors([]core.Pair{p})
 	in.rejectIncrements(settings)
 	in.readSettings(settings, "", false)
 	if len(in.unreadable) > 0 {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -16,7 +16,7 @@ import (
 func (in *Input) NamedRemovals() []int32 { return cluster.NamedRemovals(in.Settings) }
 
 // rejectCountBesideRemoval reports a change that both names the brokers to remove and sets their number, even today's.
-func (in *Input) rejectCountBesideRemoval(changes []calc.Pair) {
+func (in *Input) rejectCountBesideRemoval(changes []core.Pair) {
 	if removal := link.Pairs(changes).Only(cluster.RemoveBrokerKey); len(removal) > 0 && names.HasKey(changes, "brokers") {
 		in.unreadable = append(slices.Clip(in.unreadable), cluster.CountBesideRemoval(removal[0]))
 	}
@@ -24,12 +24,12 @@ func (in *Input) rejectCountBesideRemoval(changes []calc.Pair) {
 
 // rejectSecondRemoval reports settings that name the brokers to remove twice, and differently. If the last one won, replicas could move to
 // the brokers of the first.
-func (in *Input) rejectSecondRemoval(settings []calc.Pair) {
+func (in *Input) rejectSecondRemoval(settings []core.Pair) {
 	removals := link.Pairs(settings).Only(cluster.RemoveBrokerKey)
 	var all []int32
 	differs := false
 	for _, p := range removals {
-		ids := cluster.NamedRemovals([]calc.Pair{p})
+		ids := cluster.NamedRemovals([]core.Pair{p})
 		differs = differs || !slices.Equal(ids, cluster.NamedRemovals(removals))
 		all = append(all, ids...)
 	}

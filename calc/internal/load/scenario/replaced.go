@@ -3,9 +3,10 @@ package scenario
 import (
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Entered reports whether the user has typed a setting. If it was typed twice, as when a fix is appended to a command, replaced is
@@ -32,8 +33,8 @@ func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 // ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
 // the brokers' default.
 func (s *Scenario) ReplacedRetentions() (topics []string) {
-	typed := calc.Pair{Key: "retention.ms", Value: valueOf(s.Settings, "retention.ms")}
-	wanted, err := calc.ParseMillis(typed.Value)
+	typed := core.Pair{Key: "retention.ms", Value: valueOf(s.Settings, "retention.ms")}
+	wanted, err := units.ParseMillis(typed.Value)
 	if err != nil || len(s.Inventory.Sizes) == 0 {
 		return nil
 	}

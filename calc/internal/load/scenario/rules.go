@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the rules by which a merge completes the input. Stored links and plans keep those of their release.
@@ -83,19 +84,19 @@ func (s *Scenario) addRules(o *cluster.Options) {
 		o.NeedsDisk = s.Document == nil && s.link == nil && o.Like.Partitions == nil // a comparison has made its choices
 		o.AsEntered = o.AsEntered || s.KafkaDefaults
 	}
-	o.Shown = func(topic string) (calc.Input, bool) {
+	o.Shown = func(topic string) (core.Input, bool) {
 		today := s.Today(topic)
 		return today.Input(), today.Complete
 	}
 }
 
 // WhatIfHorizon returns the time for which a scan follows changed settings, or 0 if they are invalid.
-func (s *Scenario) WhatIfHorizon(settings []calc.Pair) calc.Millis {
+func (s *Scenario) WhatIfHorizon(settings []core.Pair) units.Millis {
 	return s.merge(settings, cluster.Options{ForScan: true}).Horizon
 }
 
 // CurrentInput is [cluster.CurrentInput] for the topic.
-func (t *Topic) CurrentInput() calc.Input {
+func (t *Topic) CurrentInput() core.Input {
 	if t.merged == nil {
 		return t.Input
 	}

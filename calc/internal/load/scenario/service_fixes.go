@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -67,7 +67,7 @@ func (c *ServiceCheck) sparingNamedTopics(f provider.Fix) (_ provider.Fix, ok bo
 			return f, false
 		}
 		value := c.Request.Input(i).Get(f.Key)
-		f.Also = append(slices.Clip(f.Also), calc.Pair{Key: t.Name + ":" + f.Key, Value: value})
+		f.Also = append(slices.Clip(f.Also), core.Pair{Key: t.Name + ":" + f.Key, Value: value})
 		f.Text += fmt.Sprintf(" and keep %s=%s on topic %s", f.Key, value, t.Name)
 	}
 	return f, true

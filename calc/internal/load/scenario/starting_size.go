@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file handles a volume size beside which the files turn on autoscaling. It is only the size that the disks have started with.
@@ -21,7 +21,7 @@ func (s *Scenario) startingSize() (_ inventory.Volume, mayHaveGrown bool) {
 		return volume, false
 	}
 	return volume, slices.ContainsFunc(inv.ServiceOptions, func(o inventory.Setting) bool {
-		most, _ := calc.ParseBytes(o.Value)
+		most, _ := units.ParseBytes(o.Value)
 		return o.Key == "disk.max" && most > volume.Bytes
 	})
 }

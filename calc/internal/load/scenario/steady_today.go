@@ -3,10 +3,11 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file decides whether disk.growth has a level of today to start from.
@@ -34,7 +35,7 @@ func (s *Scenario) MayBeFillingUp(svc *Service, d *cluster.Description) bool {
 }
 
 // CountedGrowth returns disk.growth, or 0 if the service has no disks to fill, or if nothing says how full they are today.
-func (s *Scenario) CountedGrowth(svc *Service, d *cluster.Description) calc.Bytes {
+func (s *Scenario) CountedGrowth(svc *Service, d *cluster.Description) units.Bytes {
 	if s.Goals.Growth == 0 || !svc.HasDisks() || s.MayBeFillingUp(svc, d) {
 		return 0
 	}
@@ -48,7 +49,7 @@ func (s *Scenario) RunningOn(service string) *Scenario {
 	}
 	return s.Edited(func(in *Input) {
 		in.ServiceID = service
-		if s.plan == nil && s.comparison == nil && !slices.ContainsFunc(s.changes, func(p calc.Pair) bool { return p.Key != "plan" }) {
+		if s.plan == nil && s.comparison == nil && !slices.ContainsFunc(s.changes, func(p core.Pair) bool { return p.Key != "plan" }) {
 			in.unreadDiskUsed()
 		}
 	})

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Link is the part of a scenario that a link can hold.
@@ -42,12 +43,12 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 		l.Topics[0].Name = ""
 	}
 	if v := inv.Version; v != nil && !names.HasKey(s.Settings, "kafka.version") {
-		if version, _ := calc.ParseVersion(v.Value); version == c.Version {
+		if version, _ := units.ParseVersion(v.Value); version == c.Version {
 			l.Shared = l.Shared.With("kafka.version", v.Value) // as written: "3.6" does not name a patch release
 		}
 	}
 	if inv.Service != "" && s.KafkaDefaults && cmp.Or(s.ServiceID, inv.Service) == inv.Service {
-		l.Shared = slices.Insert(l.Shared, 0, calc.Pair{Key: link.Service, Value: inv.Service}) // first, because a service resets the plan
+		l.Shared = slices.Insert(l.Shared, 0, core.Pair{Key: link.Service, Value: inv.Service}) // first, because a service resets the plan
 		for _, o := range inv.ServiceOptions {
 			l.Shared = l.Shared.With(o.Key, o.Value)
 		}
@@ -80,7 +81,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		for _, p := range problems {
-			switch _, _, known := calc.SettingOf(p.Key); {
+			switch _, _, known := core.SettingOf(p.Key); {
 			case !known:
 			case p.Topic == "" && !link.IsTopicSetting(p.Key):
 				l.Shared = l.Shared.With(p.Key, cmp.Or(p.Value, "?"))
@@ -185,7 +186,7 @@ func keepsOldData(d *cluster.Description, t *cluster.Topic) bool {
 
 // addBrokers makes all brokers like the smallest one. placed reports whether the placement matters for a replication factor.
 func (l *Link) addBrokers(d *cluster.Description) (placed func(replication int) bool) {
-	var sizes []calc.Bytes
+	var sizes []units.Bytes
 	var counts []int
 	for _, b := range d.Brokers {
 		counts = append(counts, len(b.Dirs))
@@ -202,7 +203,7 @@ func (l *Link) addBrokers(d *cluster.Description) (placed func(replication int) 
 		l.Shared = l.Shared.With("brokers", strconv.Itoa(len(d.Brokers)))
 	}
 	if size > 0 {
-		l.Shared = l.Shared.With("disk", (size * calc.Bytes(dirs)).ShortText())
+		l.Shared = l.Shared.With("disk", (size * units.Bytes(dirs)).ShortText())
 	}
 	if racks := d.Racks(); racks > 1 {
 		l.Shared = l.Shared.With(link.Racks, strconv.Itoa(racks))

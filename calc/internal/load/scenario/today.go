@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -28,9 +28,9 @@ type Today struct {
 }
 
 // Input returns the values that are known to apply. The brokers' defaults are among them only if no unknown override can hide them.
-func (t Today) Input() calc.Input {
-	brokers := without(t.Brokers, func(p calc.Pair) bool {
-		row, _, _ := calc.SettingOf(p.Key)
+func (t Today) Input() core.Input {
+	brokers := without(t.Brokers, func(p core.Pair) bool {
+		row, _, _ := core.SettingOf(p.Key)
 		return !t.Complete && !row.Broker
 	})
 	return link.Input(slices.Concat(brokers, t.Overrides))
@@ -38,12 +38,12 @@ func (t Today) Input() calc.Input {
 
 // Add records a value. It ignores Partsize's own keys, such as a throughput.
 func (t *Today) Add(key, value string) {
-	switch row, synonym, known := calc.SettingOf(key); {
+	switch row, synonym, known := core.SettingOf(key); {
 	case !known || row.Own && len(row.Inherits) == 0:
 	case synonym != nil || row.Broker:
-		t.Brokers = append(t.Brokers.Without(key), calc.Pair{Key: key, Value: value})
+		t.Brokers = append(t.Brokers.Without(key), core.Pair{Key: key, Value: value})
 	default:
-		t.Overrides = append(t.Overrides.Without(key), calc.Pair{Key: key, Value: value})
+		t.Overrides = append(t.Overrides.Without(key), core.Pair{Key: key, Value: value})
 	}
 }
 
@@ -212,8 +212,8 @@ func (t Today) linkText(withBrokers bool) string {
 	var items []string
 	pairs := t.Overrides.With("topic.name", t.Name)
 	if t.Complete {
-		items, pairs = []string{completeWord}, slices.Concat(pairs, without(t.Brokers, func(p calc.Pair) bool {
-			row, _, _ := calc.SettingOf(p.Key)
+		items, pairs = []string{completeWord}, slices.Concat(pairs, without(t.Brokers, func(p core.Pair) bool {
+			row, _, _ := core.SettingOf(p.Key)
 			return !withBrokers || !slices.Contains(effect.DeletingKeys(), row.Key)
 		}))
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
@@ -14,7 +14,7 @@ import (
 //   - The configs with which Kafka creates its own topics. The running topic may have others.
 //   - Counts that only sizes suggest. Those may be of some brokers only, and a resource with too few partitions or replicas can
 //     make its tool replace the topic.
-func (t *Topic) Exportable() calc.Input {
+func (t *Topic) Exportable() core.Input {
 	in := t.Configured()
 	for _, key := range t.assumedConfigs() {
 		in.Reset(key)
@@ -34,9 +34,9 @@ func (t *Topic) Exportable() calc.Input {
 
 // AsResource is [Topic.Exportable] for a tool that removes the configs that a resource lacks. The broker defaults would delete
 // the records of Kafka's own topics, so those get their cleanup policy, and no time limit.
-func (t *Topic) AsResource() calc.Input {
+func (t *Topic) AsResource() core.Input {
 	in := t.Exportable()
-	if !cluster.IsCreatedByKafka(t.Name) || t.Name == calc.MetadataTopicName { // its change is always a command
+	if !cluster.IsCreatedByKafka(t.Name) || t.Name == core.MetadataTopicName { // its change is always a command
 		return in
 	}
 	configured := t.Configured()
@@ -53,7 +53,7 @@ func (t *Topic) assumedConfigs() (keys []string) {
 	if t.Read != nil || t.isDescribed() || !t.hasSizes() && !cluster.IsCreatedByKafka(t.Name) {
 		return nil
 	}
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		if !row.Own && !row.Broker && !names.HasKey(t.typed, row.Key) {
 			keys = append(keys, row.Key)
 		}

@@ -1,15 +1,16 @@
 package scenario
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Run simulates the topic. If its disk fills up within the first intervals, which can each be hours long, a shorter simulation finds the
 // time. progress is as in [cluster.Run].
-func (t *Topic) Run(progress func(done, all int64) bool) *calc.Answer {
-	run := func(s calc.Scenario) calc.Answer {
-		return calc.RunWith(s, func(at calc.Millis) bool { return progress(int64(at), int64(s.Horizon())) })
+func (t *Topic) Run(progress func(done, all int64) bool) *core.Answer {
+	run := func(s core.Scenario) core.Answer {
+		return core.RunWith(s, func(at units.Millis) bool { return progress(int64(at), int64(s.Horizon())) })
 	}
 	whole := run(t.Scenario)
 	for last := whole; isDatedRoughly(&last); {
@@ -17,7 +18,7 @@ func (t *Topic) Run(progress func(done, all int64) bool) *calc.Answer {
 		if err != nil { // its settings need a longer time
 			break
 		}
-		if last = run(start); last.Disk.Full.At != calc.Never {
+		if last = run(start); last.Disk.Full.At != units.Never {
 			disk := *whole.Disk
 			disk.Full, disk.Before = last.Disk.Full, last.Disk.Before
 			whole.Disk = &disk
@@ -27,13 +28,13 @@ func (t *Topic) Run(progress func(done, all int64) bool) *calc.Answer {
 }
 
 // isDatedRoughly reports whether the time of a full disk is only the start of one of the first intervals.
-func isDatedRoughly(a *calc.Answer) bool {
+func isDatedRoughly(a *core.Answer) bool {
 	placed := a.Scenario.Placed
 	return a.Disk != nil && placed != nil && a.Disk.Full.At == placed.FullAt && usage.NeedsCloseUp(placed.FullAt, placed.Span)
 }
 
 // until returns the topic's scenario for a shorter time, among other topics that are simulated for that time too.
-func (t *Topic) until(horizon calc.Millis, progress func(done, all int) bool) (calc.Scenario, error) {
+func (t *Topic) until(horizon units.Millis, progress func(done, all int) bool) (core.Scenario, error) {
 	short := *t
 	_ = short.Input.Set("horizon", horizon.Text()) // NewScenario reports an invalid one
 	if site := t.Input.Site; site != nil && site.Others != nil {
@@ -43,5 +44,5 @@ func (t *Topic) until(horizon calc.Millis, progress func(done, all int) bool) (c
 		short.addOthers(&own, progress)
 		short.Input.Site = &own
 	}
-	return calc.NewScenario(short.Input)
+	return core.NewScenario(short.Input)
 }

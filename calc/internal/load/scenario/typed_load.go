@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
@@ -15,7 +15,7 @@ import (
 
 // replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
 // both are typed for the same topics, because that is a mistake.
-func replacedRate(p calc.Pair, typed []calc.Pair) string {
+func replacedRate(p core.Pair, typed []core.Pair) string {
 	key := names.WithoutTopic(p.Key)
 	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[key]
 	if strings.HasPrefix(p.Key, "was:") || names.HasKey(typed, names.TopicPrefix(p.Key)+other) {
@@ -25,7 +25,7 @@ func replacedRate(p calc.Pair, typed []calc.Pair) string {
 }
 
 // restoreSteps gives a topic back the series and the steps in which the merge has combined the typed ones with those of a description.
-func restoreSteps(d *cluster.Description, in *calc.Input, merged calc.Input) {
+func restoreSteps(d *cluster.Description, in *core.Input, merged core.Input) {
 	if len(d.Changes) == 0 {
 		return
 	}
@@ -40,7 +40,7 @@ func restoreSteps(d *cluster.Description, in *calc.Input, merged calc.Input) {
 }
 
 // restoreRates gives a topic back the throughputs that a comparison has derived from the typed ones.
-func restoreRates(d *cluster.Description, t *cluster.Topic, in *calc.Input) {
+func restoreRates(d *cluster.Description, t *cluster.Topic, in *core.Input) {
 	if !cluster.IsRescaled(t) {
 		return
 	}
@@ -48,7 +48,7 @@ func restoreRates(d *cluster.Description, t *cluster.Topic, in *calc.Input) {
 	in.Reset("produce")
 	for _, key := range append([]string{"topic.produce"}, cluster.RateKeys...) {
 		if value, given := merged.Given(key); given {
-			_ = in.Set(key, value) // calc.NewScenario reports one that is out of range
+			_ = in.Set(key, value) // core.NewScenario reports one that is out of range
 		}
 	}
 }

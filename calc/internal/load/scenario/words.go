@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -29,21 +29,21 @@ type words struct {
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
-	limit       calc.Pair // a name with two meanings, and the usage limit that it has set
+	limit       core.Pair // a name with two meanings, and the usage limit that it has set
 	// brokerGrowth is a disk.growth that was typed per broker, until [Scenario.checkGrowthOfBroker] has seen the disks.
-	brokerGrowth calc.Pair
+	brokerGrowth core.Pair
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
-type peakFactor struct{ typed, rate calc.Pair }
+type peakFactor struct{ typed, rate core.Pair }
 
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
-func (in *Input) withPeakFactors(settings []calc.Pair) []calc.Pair {
+func (in *Input) withPeakFactors(settings []core.Pair) []core.Pair {
 	for _, peak := range in.words.factors {
 		if !slices.Contains(in.Settings, peak.rate) || names.HasKey(settings, peak.rate.Key) {
 			continue
 		}
-		if rate := notation.WithPeakRates(slices.Concat([]calc.Pair{peak.typed}, settings))[0]; rate != peak.typed {
+		if rate := notation.WithPeakRates(slices.Concat([]core.Pair{peak.typed}, settings))[0]; rate != peak.typed {
 			settings = append(settings, rate)
 			in.words.factors = append(slices.Clip(in.words.factors), peakFactor{peak.typed, rate})
 		}
@@ -58,7 +58,7 @@ type IgnoredKey struct {
 }
 
 // noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
-func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, service string) {
+func (in *Input) noteWords(p core.Pair, topic string, r notation.Reading, service string) {
 	name := names.WithoutTopic(p.Key)
 	if r.Doubt != "" {
 		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
@@ -69,7 +69,7 @@ func (in *Input) noteWords(p calc.Pair, topic string, r notation.Reading, servic
 		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
 	}
 	if notation.MayMeanToday(name, r.Key) {
-		in.words.limit = calc.Pair{Key: name, Value: r.Value}
+		in.words.limit = core.Pair{Key: name, Value: r.Value}
 		in.warn("%s", limitReading(in.words.limit))
 	}
 	if r.IsGrowthOfBroker() {
@@ -95,7 +95,7 @@ func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
 		}
 	}
 	for _, key := range found {
-		if row, _, _ := calc.SettingOf(key.Real); row.Followed && !slices.Contains(all, key) {
+		if row, _, _ := core.SettingOf(key.Real); row.Followed && !slices.Contains(all, key) {
 			all = append(all, key)
 		}
 	}
@@ -119,25 +119,25 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 }
 
 // writtenNames returns the names of [notation.WrittenOption], with the values that they gave their keys.
-func writtenNames(t link.FurtherTopic) (all []calc.Pair) {
+func writtenNames(t link.FurtherTopic) (all []core.Pair) {
 	for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
 		if name, value, isPair := strings.Cut(written, ":"); isPair {
-			all = append(all, calc.Pair{Key: name, Value: value})
+			all = append(all, core.Pair{Key: name, Value: value})
 		}
 	}
 	return all
 }
 
 // withAverages adds topic.peak.included for the topics that have an average throughput and a daily peak.
-func (in *Input) withAverages(settings []calc.Pair) []calc.Pair {
+func (in *Input) withAverages(settings []core.Pair) []core.Pair {
 	const peak = "topic.peak"
 	all, included := slices.Concat(in.Settings, settings), notation.PeakIncluded
-	if names.HasKey(all, included.Key) || !slices.ContainsFunc(all, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == peak }) {
+	if names.HasKey(all, included.Key) || !slices.ContainsFunc(all, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == peak }) {
 		return settings
 	}
 	for _, topic := range in.words.averages {
 		if (topic == "" || names.HasKey(all, peak, topic+peak)) && !names.HasKey(all, topic+included.Key) {
-			settings = append(settings, calc.Pair{Key: topic + included.Key, Value: included.Value})
+			settings = append(settings, core.Pair{Key: topic + included.Key, Value: included.Value})
 		}
 	}
 	if in.words.averages == nil && len(in.tables()) > 0 {
@@ -147,7 +147,7 @@ func (in *Input) withAverages(settings []calc.Pair) []calc.Pair {
 }
 
 // shareTotals divides the settings that were typed as the sum of all topics. The peak of such a throughput is a sum too.
-func (in *Input) shareTotals(settings []calc.Pair, typed map[int]calc.Pair) []calc.Pair {
+func (in *Input) shareTotals(settings []core.Pair, typed map[int]core.Pair) []core.Pair {
 	isShared := false
 	for _, i := range slices.Sorted(maps.Keys(typed)) {
 		settings[i] = in.shareOf(typed[i], settings[i])
@@ -158,11 +158,11 @@ func (in *Input) shareTotals(settings []calc.Pair, typed map[int]calc.Pair) []ca
 			settings[i] = in.shareOf(p, p)
 		}
 	}
-	return without(settings, func(p calc.Pair) bool { return p == refusedTotal })
+	return without(settings, func(p core.Pair) bool { return p == refusedTotal })
 }
 
 // shareOf returns the setting of each topic for a total. Only equal topics can share one.
-func (in *Input) shareOf(typed, total calc.Pair) calc.Pair {
+func (in *Input) shareOf(typed, total core.Pair) core.Pair {
 	count := in.words.equalTopics
 	if count == 0 {
 		return in.doubtTotal(typed, total)
@@ -172,12 +172,12 @@ func (in *Input) shareOf(typed, total calc.Pair) calc.Pair {
 		total.Key = "topic.produce"
 		fallthrough
 	case "topic.peak":
-		if rate, err := calc.ParseRate(total.Value); err == nil { // a factor without a throughput is reported later
+		if rate, err := units.ParseRate(total.Value); err == nil { // a factor without a throughput is reported later
 			total.Value = rate.Scaled(1, count).ShortText()
 		}
 	case "topic.size":
-		size, _ := calc.ParseBytes(total.Value) // it has been read
-		total.Value = calc.Bytes(intmath.MulDivUp(int64(size), 1, count)).ShortText()
+		size, _ := units.ParseBytes(total.Value) // it has been read
+		total.Value = units.Bytes(intmath.MulDivUp(int64(size), 1, count)).ShortText()
 	case "partitions":
 		n, _ := units.ParseCount(total.Value) // it has been read
 		total.Value = strconv.FormatInt(intmath.MulDivUp(n, 1, count), 10)
@@ -188,10 +188,10 @@ func (in *Input) shareOf(typed, total calc.Pair) calc.Pair {
 }
 
 // refusedTotal stands in for a total that cannot be divided, until it is removed.
-var refusedTotal = calc.Pair{Key: "="}
+var refusedTotal = core.Pair{Key: "="}
 
 // doubtTotal reports a total that would apply to each of several topics, and returns the setting to use.
-func (in *Input) doubtTotal(typed, total calc.Pair) calc.Pair {
+func (in *Input) doubtTotal(typed, total core.Pair) core.Pair {
 	count := len(in.Topics)
 	if in.Document != nil {
 		count = max(count, len(in.Document.Topics))
@@ -223,7 +223,7 @@ func (in *Input) topicsInFiles() (count int) {
 }
 
 // withOverhead adds one setting for the overheads of all names, each on top of the others. They are in hundredths of a percent.
-func withOverhead(settings []calc.Pair, overheads map[string]int64) []calc.Pair {
+func withOverhead(settings []core.Pair, overheads map[string]int64) []core.Pair {
 	if len(overheads) == 0 {
 		return settings
 	}
@@ -231,5 +231,5 @@ func withOverhead(settings []calc.Pair, overheads map[string]int64) []calc.Pair 
 	for _, share := range slices.Sorted(maps.Values(overheads)) {
 		factor = intmath.MulDivUp(factor, Whole+share, Whole)
 	}
-	return append(settings, calc.Pair{Key: names.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
+	return append(settings, core.Pair{Key: names.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
 }

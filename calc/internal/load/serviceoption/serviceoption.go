@@ -4,7 +4,6 @@ package serviceoption
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -16,13 +15,13 @@ func IsPurchased(service, value string, hasLoad bool) bool {
 	if onSale == nil && service != "all" {
 		return false
 	}
-	rate, err := calc.ParseRate(value)
+	rate, err := units.ParseRate(value)
 	_, noCount := units.ParseCount(value)
 	if hasLoad || err != nil {
 		return hasLoad || noCount == nil
 	}
 	return slices.ContainsFunc(onSale, func(megabytes string) bool {
-		offered, _ := calc.ParseRate(megabytes + "MB/s") //text:no
+		offered, _ := units.ParseRate(megabytes + "MB/s") //text:no
 		return !rate.Records() && rate.PerSecond() == offered.PerSecond()
 	})
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var orders = Topic{
@@ -20,7 +21,7 @@ var orders = Topic{
 func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 	asked, unknown := Printer{MayDelete: true}, orders
 	unknown.Unknown = "tiered storage"
-	for _, change := range []calc.Pair{
+	for _, change := range []core.Pair{
 		{Key: "retention.ms", Value: "4999"}, {Key: "retention.bytes", Value: "0"}, {Key: "segment.ms", Value: "1"},
 		{Key: "min.compaction.lag.ms", Value: "1"}, {Key: "delete.retention.ms", Value: "1"},
 		{Key: "remote.log.delete.on.disable", Value: "true"},
@@ -36,7 +37,7 @@ func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 		assert.False(t, allowed(asked, orders, ""), change)
 	}
 	compacted := Topic{Name: "state", Values: map[string]string{"cleanup.policy": "compact"}}
-	_, ok := Printer{}.Alter(compacted, "old records", calc.Pair{Key: "cleanup.policy", Value: "compact,delete"})
+	_, ok := Printer{}.Alter(compacted, "old records", core.Pair{Key: "cleanup.policy", Value: "compact,delete"})
 	assert.False(t, ok)
 	known := Broker{ID: new(int32(2))}
 	_, ok = Printer{}.RemoveSegments(known, []Cut{{Topic: orders}}, "old records")
@@ -48,7 +49,7 @@ func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 
 func TestWayBack(t *testing.T) {
 	const alter = "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name orders "
-	a, ok := Printer{}.Alter(orders, "", calc.Pair{Key: "retention.ms", Value: "-1"}, calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
+	a, ok := Printer{}.Alter(orders, "", core.Pair{Key: "retention.ms", Value: "-1"}, core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
 	require.True(t, ok)
 	assert.Equal(t, []string{alter + "--add-config retention.ms=-1,message.timestamp.type=LogAppendTime"}, a.Commands)
 	assert.Equal(t, []string{alter + "--add-config retention.ms=5000 --delete-config message.timestamp.type"}, a.Undo)
@@ -56,7 +57,7 @@ func TestWayBack(t *testing.T) {
 
 	partly := orders
 	partly.Complete = false
-	a, _ = Printer{}.Alter(partly, "", calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
+	a, _ = Printer{}.Alter(partly, "", core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
 	assert.Empty(t, a.Undo, "the topic may have an override that nobody has seen")
 	assert.Contains(t, a.Commands[0], "--describe")
 }
@@ -79,24 +80,24 @@ func TestCheckRoomFailsWithoutRoom(t *testing.T) {
 	if _, err := exec.LookPath("df"); err != nil {
 		t.Skip("SKIPPED: needs a shell, df and awk")
 	}
-	passes := func(dir string, size calc.Bytes) bool {
+	passes := func(dir string, size units.Bytes) bool {
 		return exec.Command("sh", "-c", CheckRoom(dir, size)).Run() == nil
 	}
 	dir := t.TempDir()
-	assert.True(t, passes(dir, calc.KiB))
+	assert.True(t, passes(dir, units.KiB))
 	assert.False(t, passes(dir, 1<<60))
-	assert.False(t, passes(dir+"/missing", calc.KiB))
+	assert.False(t, passes(dir+"/missing", units.KiB))
 
 	replicas := []string{filepath.Join(dir, "a b-0"), filepath.Join(dir, "c-0")}
-	passesUnlessKept := func(size, larger calc.Bytes) bool {
+	passesUnlessKept := func(size, larger units.Bytes) bool {
 		return exec.Command("sh", "-c", CheckRoomUnlessKept(dir, size, replicas, larger)).Run() == nil
 	}
-	assert.True(t, passesUnlessKept(calc.KiB, 1<<60))
+	assert.True(t, passesUnlessKept(units.KiB, 1<<60))
 	assert.False(t, passesUnlessKept(1<<59, 1<<60))
 	for _, kept := range replicas {
 		require.NoError(t, os.Mkdir(kept, 0o755))
-		assert.False(t, passesUnlessKept(calc.KiB, 1<<60), kept)
-		assert.True(t, passesUnlessKept(calc.KiB, 2*calc.KiB), kept)
+		assert.False(t, passesUnlessKept(units.KiB, 1<<60), kept)
+		assert.True(t, passesUnlessKept(units.KiB, 2*units.KiB), kept)
 		require.NoError(t, os.Remove(kept))
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -91,7 +91,7 @@ func configFlags(settings []Setting) (flags []string) {
 
 // Alter changes the configs of a topic. loss names the records that are deleted at most. ok is false if the rules forbid
 // the change.
-func (p Printer) Alter(t Topic, loss string, changes ...calc.Pair) (a Advice, ok bool) {
+func (p Printer) Alter(t Topic, loss string, changes ...core.Pair) (a Advice, ok bool) {
 	var settings []Setting
 	for _, c := range changes {
 		own, overridden := t.Overrides[c.Key]
@@ -178,7 +178,7 @@ const CreateKeepsExisting = "If a topic already exists, --create leaves it uncha
 // ExportCreate returns the command that creates a topic unless it exists. An empty count is left to the brokers.
 //
 //text:no
-func ExportCreate(topic, partitions, replicas string, configs []calc.Pair) string {
+func ExportCreate(topic, partitions, replicas string, configs []core.Pair) string {
 	counts := "--topic " + quote.Shell(topic)
 	if partitions != "" {
 		counts += " --partitions " + partitions
@@ -190,7 +190,7 @@ func ExportCreate(topic, partitions, replicas string, configs []calc.Pair) strin
 }
 
 //text:no
-func create(flags string, configs []calc.Pair) string {
+func create(flags string, configs []core.Pair) string {
 	lines := []string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists", flags}
 	for _, c := range configs {
 		lines = append(lines, "--config "+quote.Shell(c.Key+"="+c.Value))

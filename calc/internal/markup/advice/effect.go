@@ -6,11 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the words for an [effect.Effect].
@@ -101,7 +102,7 @@ func deletion(c effect.Change, e effect.Effect) string {
 		return fmt.Sprintf("Kafka permanently deletes the records beyond the new %s %s.", keys, when)
 	case effect.MetadataRetention:
 		return fmt.Sprintf("If %s has a longer retention today, Kafka permanently deletes its events that are older than the new one. "+
-			"Remote segments without their events become unreadable after a restart.", calc.MetadataTopicName)
+			"Remote segments without their events become unreadable after a restart.", core.MetadataTopicName)
 	case "delete.retention.ms":
 		return "With a lower delete.retention.ms, Kafka permanently deletes tombstones that a slow consumer may not have read."
 	case "min.compaction.lag.ms":
@@ -168,20 +169,20 @@ func LossSentence(e effect.Effect) string {
 }
 
 func valueText(key, value string) string {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	n, err := strconv.ParseInt(value, 10, 64)
 	switch {
 	case err != nil:
 		return value
-	case n < 0 || n == int64(calc.Never):
+	case n < 0 || n == int64(units.Never):
 		return "unlimited" //text:yes
-	case row.Kind == calc.KindDuration:
-		return format.Duration(calc.Millis(n))
-	case row.Kind == calc.KindSize:
-		if short := calc.Bytes(n).ShortText(); short != value {
+	case row.Kind == core.KindDuration:
+		return format.Duration(units.Millis(n))
+	case row.Kind == core.KindSize:
+		if short := units.Bytes(n).ShortText(); short != value {
 			return short
 		}
-		return calc.Bytes(n).String()
+		return units.Bytes(n).String()
 	}
 	return value
 }
@@ -220,7 +221,7 @@ func Describe(key string) (where, deletes, side string) {
 	if scope == effect.Unlisted || scope == effect.Scenario {
 		return "", "", ""
 	}
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	rule := effect.RuleOf(row.Key)
 	deletes = "never" //text:yes
 	if rule.Loss != effect.NoLoss {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the commands for the files of a stopped broker. A drill on real brokers runs each as it is printed.
@@ -28,19 +28,19 @@ const checkResult = " && echo OK || (echo 'Not enough room'; false)" //text:no
 // CheckRoom returns a command that fails unless the volume of a path has a size free.
 //
 //text:no
-func CheckRoom(dir string, size calc.Bytes) string {
-	return fmt.Sprintf("%s | awk 'END { exit $4 < %d }'"+checkResult, Command("df", "-Pk", Path(dir)), size/calc.KiB)
+func CheckRoom(dir string, size units.Bytes) string {
+	return fmt.Sprintf("%s | awk 'END { exit $4 < %d }'"+checkResult, Command("df", "-Pk", Path(dir)), size/units.KiB)
 }
 
 // CheckRoomUnlessKept is like [CheckRoom], but requires a larger size while any of some replicas' directories still exists.
 //
 //text:no
-func CheckRoomUnlessKept(dir string, size calc.Bytes, replicas []string, larger calc.Bytes) string {
+func CheckRoomUnlessKept(dir string, size units.Bytes, replicas []string, larger units.Bytes) string {
 	var tests []string
 	for _, replica := range replicas {
 		tests = append(tests, Command("test", "-e", Path(replica)))
 	}
-	need := fmt.Sprintf("$(%s && echo %d || echo %d)", strings.Join(tests, " || "), larger/calc.KiB, size/calc.KiB)
+	need := fmt.Sprintf("$(%s && echo %d || echo %d)", strings.Join(tests, " || "), larger/units.KiB, size/units.KiB)
 	return fmt.Sprintf("%s | awk -v need=%s 'END { exit $4 < need }'"+checkResult, Command("df", "-Pk", Path(dir)), need)
 }
 
@@ -116,8 +116,8 @@ func (p Printer) RemoveReplicas(b Broker, paths []string) (a Advice) {
 // Cut is the oldest segments of a replica.
 type Cut struct {
 	Topic  Topic
-	Path   string      // of the replica's directory
-	Before calc.Offset // the base offset of the first segment that stays
+	Path   string       // of the replica's directory
+	Before units.Offset // the base offset of the first segment that stays
 }
 
 // RemoveSegments removes the oldest segments of replicas, with their indexes. loss names the records in them. ok is false

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -33,9 +33,9 @@ func MinimumWarnings(minimums []Minimum) (all []string) {
 	var stopped, unknown []string
 	for _, m := range minimums {
 		if m.StopsWrites() {
-			stopped = append(stopped, calc.Printable(m.Topic))
+			stopped = append(stopped, core.Printable(m.Topic))
 		} else if m.Value == 0 && m.Replicas == 1 {
-			unknown = append(unknown, calc.Printable(m.Topic))
+			unknown = append(unknown, core.Printable(m.Topic))
 		}
 	}
 	const most = 20 // the commands have all names

@@ -5,11 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the steps of every reassignment, for the exports and for the scan.
@@ -18,10 +19,10 @@ import (
 type Moves struct {
 	permit.Precautions
 	Load     throttle.Load
-	FullIn   calc.Millis // of the first disk while the moves run, or [throttle.NoForecast]
+	FullIn   units.Millis // of the first disk while the moves run, or [throttle.NoForecast]
 	Others   Reassignments
-	Version  calc.Version // of the brokers, if they are to refuse a file that changes a replication factor
-	Reorders bool         // a preferred leader changes
+	Version  units.Version // of the brokers, if they are to refuse a file that changes a replication factor
+	Reorders bool          // a preferred leader changes
 	Minimums []Minimum
 	// Requested has the min.insync.replicas that some topics get once their new replicas exist.
 	Requested map[string]int
@@ -47,7 +48,7 @@ func (m Moves) Warnings(units format.Units) (all []string) {
 	const most = 6
 	dirs := map[bool][]string{}
 	for _, e := range m.Exposed {
-		dirs[e.Cordons] = append(dirs[e.Cordons], fmt.Sprintf("%s on broker %d (%s free)", calc.Printable(e.Path), e.Broker, units.Size(e.Room)))
+		dirs[e.Cordons] = append(dirs[e.Cordons], fmt.Sprintf("%s on broker %d (%s free)", core.Printable(e.Path), e.Broker, units.Size(e.Room)))
 	}
 	add := func(names []string, remedy string) {
 		if names != nil {
@@ -201,7 +202,7 @@ func (r reassignment) start() moveStep {
 		notes = append(notes, fmt.Sprintf("If the command times out, the move has started, but not to all of its log directories. "+
 			"Run it again with %s.", additional))
 	}
-	if r.Version >= calc.V4_1 { // KIP-860
+	if r.Version >= units.V4_1 { // KIP-860
 		command += " " + keepsFactor
 		notes = append(notes, fmt.Sprintf("Before Kafka 4.1, omit %s.", keepsFactor))
 	}

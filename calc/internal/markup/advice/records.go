@@ -3,15 +3,15 @@ package advice
 import (
 	"encoding/json"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // LogStart is an entry of the file that kafka-delete-records.sh reads.
 type LogStart struct {
-	Topic     string      `json:"topic"`
-	Partition int32       `json:"partition"`
-	Offset    calc.Offset `json:"offset"` // of the first record that stays
+	Topic     string       `json:"topic"`
+	Partition int32        `json:"partition"`
+	Offset    units.Offset `json:"offset"` // of the first record that stays
 }
 
 // DeleteRecords deletes the records of a topic before some offsets. Unlike a size limit, it deletes the same records whenever it runs.

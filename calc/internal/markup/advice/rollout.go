@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 )
 
@@ -36,7 +36,7 @@ func ReassignmentFile(plan []Assignment) string {
 // ExportCreateOn is [ExportCreate] with the brokers of each partition. Kafka refuses counts beside them.
 //
 //text:no
-func ExportCreateOn(topic string, brokers [][]int32, configs []calc.Pair) string {
+func ExportCreateOn(topic string, brokers [][]int32, configs []core.Pair) string {
 	return create("--topic "+quote.Shell(topic)+" "+assignmentFlag(brokers), configs)
 }
 

@@ -15,9 +15,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var second = Broker{ID: new(int32(2)), Cluster: "prod"}
@@ -390,9 +390,9 @@ func TestNoStartIsPermittedWithoutAvailableRoom(t *testing.T) {
 	const df = "df() { [ $1 = -Pk ] && echo Filesystem 1024-blocks Used Available Capacity Mounted on && echo /dev/sdb 9000 8000 500 95% /data; }; "
 	inEveryShell(t, func(newHost func() *host) {
 		h := newHost()
-		for size, want := range map[calc.Bytes]string{500 * calc.KiB: "status 0", 1000 * calc.KiB: "status 1"} {
+		for size, want := range map[units.Bytes]string{500 * units.KiB: "status 0", 1000 * units.KiB: "status 1"} {
 			assert.Contains(h, h.run(df+CheckRoom(h.a, size)), want)
-			assert.Contains(h, h.run(df+CheckRoomUnlessKept(h.a, calc.KiB, []string{h.a + "/t-0"}, size)), want)
+			assert.Contains(h, h.run(df+CheckRoomUnlessKept(h.a, units.KiB, []string{h.a + "/t-0"}, size)), want)
 		}
 	})
 }

@@ -3,10 +3,10 @@ package advice
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says which throttle ends a move, and how long the move takes.
@@ -17,8 +17,8 @@ func (m Moves) mayThrottle() bool {
 }
 
 // Time returns the rate per broker that the steps name, and how long the moves take at it. The time is "" if the steps state none.
-func (m Moves) Time() (rate calc.ByteRate, takes string) {
-	if rate = calc.ByteRate(m.Throttle); rate > 0 {
+func (m Moves) Time() (rate units.ByteRate, takes string) {
+	if rate = units.ByteRate(m.Throttle); rate > 0 {
 		return rate, m.duration(m.Load.TakesWith(rate), m.Load.UnknownLeader)
 	}
 	if m.BrokerDown || !m.mayThrottle() {
@@ -119,17 +119,17 @@ func (m Moves) protectionNotes() []string {
 }
 
 // duration returns a calculated time with its margin, or "" if the move never ends. Without the writes, no time is an upper bound.
-func (m Moves) duration(takes calc.Millis, isWorstCase bool) string {
-	if takes = throttle.WithMargin(takes); takes == calc.Never {
+func (m Moves) duration(takes units.Millis, isWorstCase bool) string {
+	if takes = throttle.WithMargin(takes); takes == units.Never {
 		return ""
 	}
 	return duration(takes, isWorstCase && !m.Load.UnknownWrites)
 }
 
 // duration returns words such as "about 1 hour 21 minutes". One unit alone could be off by half.
-func duration(takes calc.Millis, isBound bool) string {
-	step := 10 * calc.Second
-	for _, coarser := range [...]struct{ from, step calc.Millis }{{10 * calc.Minute, calc.Minute}, {2 * calc.Hour, 10 * calc.Minute}, {calc.Day, calc.Hour}} {
+func duration(takes units.Millis, isBound bool) string {
+	step := 10 * units.Second
+	for _, coarser := range [...]struct{ from, step units.Millis }{{10 * units.Minute, units.Minute}, {2 * units.Hour, 10 * units.Minute}, {units.Day, units.Hour}} {
 		if takes >= coarser.from {
 			step = coarser.step
 		}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The move copies 36 GB of a partition with three replicas, which receives 1 MB/s, and 2 MB/s at its peak.
@@ -30,8 +30,8 @@ func TestTheStartSaysWhichThrottleEndsTheMove(t *testing.T) {
 		"unknown writes count as 0":   {func(m *move) { m.Writes = throttle.Writes{} }, `--throttle 100000000 .*about 6 minutes 40 seconds\..*Writes lengthen.*throughput`, `below \d`},
 		"so do some of them":          {func(m *move) { m.Load.Add(throttle.Copy{}) }, `not measured lengthen.*below 6000000.*throughput`, "inferred"},
 		"inferred writes are a bound": {func(m *move) { m.Writes, m.Leaders = throttle.Inferred(1e6), []int32{1, 2, 3} }, `--throttle 100000000 .*inferred.*Higher writes.*below 3000000`, "up to"},
-		"the disk fills meanwhile":    {func(m *move) { m.FullIn = 30 * calc.Minute }, `--throttle 50000000 .*about 14 minutes`, "network"},
-		"no throttle is in time":      {func(m *move) { m.FullIn = 2 * calc.Minute }, `before a disk is full.* 340000000 bytes.*copy that fast`, invites},
+		"the disk fills meanwhile":    {func(m *move) { m.FullIn = 30 * units.Minute }, `--throttle 50000000 .*about 14 minutes`, "network"},
+		"no throttle is in time":      {func(m *move) { m.FullIn = 2 * units.Minute }, `before a disk is full.* 340000000 bytes.*copy that fast`, invites},
 		"the disk is full":            {func(m *move) { m.FullIn = 0 }, `add no throttle.*network`, invites},
 		"the writes need more":        {func(m *move) { m.Peak = 30e6 }, `180000000 bytes.*copy that fast.*below 90000000`, invites},
 		"the tool fails":              {func(m *move) { m.BrokerDown = true }, `Do not add --throttle`, invites},
@@ -40,11 +40,11 @@ func TestTheStartSaysWhichThrottleEndsTheMove(t *testing.T) {
 		"a protection is lifted":      {func(m *move) { m.Throttle = 7e6 }, `takes about 2 hours 50 minutes\.`, invites + "|full|" + never},
 		"it stalls at the peak":       {func(m *move) { m.Throttle = 5e6 }, `about 5 hours 30 minutes\..*never end.* 6000000 bytes`, invites},
 		"it stalls all day":           {func(m *move) { m.Throttle = 3e6 }, never, "takes"},
-		"it ends too late":            {func(m *move) { m.Throttle, m.FullIn = 7e6, calc.Hour }, `full before then`, invites},
+		"it ends too late":            {func(m *move) { m.Throttle, m.FullIn = 7e6, units.Hour }, `full before then`, invites},
 		"its writes are not known":    {func(m *move) { m.Throttle, m.Writes = 5e6, throttle.Writes{} }, `about 2 hours 10 minutes, and writes lengthen`, never},
 		"no forecast is a false one":  {func(m *move) { m.Throttle, m.FullIn = 7e6, throttle.NoForecast }, `takes about`, "full"},
 	} {
-		m := move{Moves{Others: NoneRunning, FullIn: calc.Never}, throttle.Copy{
+		m := move{Moves{Others: NoneRunning, FullIn: units.Never}, throttle.Copy{
 			Bytes: 36e9, Writes: throttle.Writes{Mean: 1e6, Peak: 2e6, Known: true}, Leaders: []int32{1}, Followers: 2, Receivers: []int32{4},
 		}}
 		m.Between = true

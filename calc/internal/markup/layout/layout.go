@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // Writer writes the parts of an answer in one format.
@@ -76,7 +76,7 @@ func (*Tables) Item(_, _, _ string, _ []string) {}
 func (*Tables) List(string, []string) {}
 
 // Assumptions lists the inputs that nobody specified, if there are any.
-func Assumptions(w Writer, assumed []calc.Assumption) {
+func Assumptions(w Writer, assumed []core.Assumption) {
 	const most = 20
 	var items []string
 	for _, a := range assumed[:min(len(assumed), most)] {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
@@ -29,7 +29,7 @@ func (t *Terminal) gap() {
 }
 
 func (t *Terminal) wrap(text, first, rest string) {
-	t.WriteString(format.Wrap(calc.Printable(text), first, rest))
+	t.WriteString(format.Wrap(core.Printable(text), first, rest))
 }
 
 // Heading writes a heading as a paragraph.
@@ -48,7 +48,7 @@ func Widths(rows [][]string) (widths []int) {
 			if i == len(widths) {
 				widths = append(widths, 0)
 			}
-			widths[i] = max(widths[i], utf8.RuneCountInString(calc.Printable(cell)))
+			widths[i] = max(widths[i], utf8.RuneCountInString(core.Printable(cell)))
 		}
 	}
 	return widths
@@ -89,7 +89,7 @@ func (t *Terminal) Table(table Table) {
 	}
 	widths[0] = max(min(widths[0], room-gap*last), 0)
 	for _, row := range table.Rows {
-		name, remark := calc.Printable(row[0]), ""
+		name, remark := core.Printable(row[0]), ""
 		if utf8.RuneCountInString(name) > widths[0] {
 			t.WriteString(textfmt.Clip(indent+name, Columns) + "\n")
 			name = ""
@@ -99,7 +99,7 @@ func (t *Terminal) Table(table Table) {
 			if table.Remarks && i+1 == last {
 				remark = cell
 			} else {
-				line += strings.Repeat(" ", gap) + aligned(calc.Printable(cell), widths[i+1], table.Numeric(i+1))
+				line += strings.Repeat(" ", gap) + aligned(core.Printable(cell), widths[i+1], table.Numeric(i+1))
 			}
 		}
 		if remark != "" {

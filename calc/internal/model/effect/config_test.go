@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 func TestOfInputsIsOfTheirConfigs(t *testing.T) {
@@ -15,7 +15,7 @@ func TestOfInputsIsOfTheirConfigs(t *testing.T) {
 		cleanup.policy= remote.storage.enable=true remote.storage.enable=FALSE local.retention.ms=30d kafka.version=3.9 kafka.version=3.9.0
 		segment.ms=1h min.insync.replicas=2 partitions=3 produce=1MB/s log.cleaner.enable=false`)
 	random := rand.New(rand.NewPCG(1, 2))
-	with := func(in calc.Input, most int) calc.Input {
+	with := func(in core.Input, most int) core.Input {
 		for range random.IntN(most + 1) {
 			p := settings[random.IntN(len(settings))]
 			_ = in.Set(p.Key, p.Value) // some are invalid on purpose
@@ -24,7 +24,7 @@ func TestOfInputsIsOfTheirConfigs(t *testing.T) {
 	}
 	same, lossy := 0, 0
 	for range 1000 {
-		before := with(calc.Input{}, 4)
+		before := with(core.Input{}, 4)
 		after := with(before, 2)
 		want := Of(ConfigOf(before), ConfigOf(after))
 		require.Equal(t, want, OfInputs(before, after), "%v, then %v", before, after)

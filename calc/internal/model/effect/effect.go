@@ -10,9 +10,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // MetadataRetention is the broker property that becomes the retention.ms of __remote_log_metadata.
@@ -94,9 +95,9 @@ type Effect struct {
 	Policy     Policy
 	Untiered   bool // the topic is known to have no remote records
 	// Retention is the new retention.ms. It is negative if that is unlimited or unknown.
-	Retention calc.Millis
+	Retention units.Millis
 	// OldLife and NewLife are how long records stay readable. They are 0 unless a simulation shows a shorter time.
-	OldLife, NewLife calc.Millis
+	OldLife, NewLife units.Millis
 	// IsHarmless reports that a simulation shows records to stay for their whole retention time, or as long as before. A loss of
 	// [Expired] records then needs no warning.
 	IsHarmless bool
@@ -131,9 +132,9 @@ var describingKeys = []string{"cleanup.policy", "remote.storage.enable", "retent
 func Of(before, after Config) (e Effect) {
 	result := before.with(after)
 	e.Untiered = before["remote.storage.enable"] == "false" || !mayBeTiered(before, result)
-	e.Retention = calc.Unlimited
+	e.Retention = units.Unlimited
 	if ms, known := limitOf(result.value("retention.ms")); known && ms.whole != noLimit {
-		e.Retention = calc.Millis(ms.whole)
+		e.Retention = units.Millis(ms.whole)
 	}
 	if !result.mayHave("compact") {
 		e.Policy = OnlyDelete
@@ -169,7 +170,7 @@ func Of(before, after Config) (e Effect) {
 // position is the index of each row of the settings table.
 var position = func() map[string]int {
 	all := map[string]int{}
-	for i, row := range calc.Settings() {
+	for i, row := range core.Settings() {
 		all[row.Key] = i
 	}
 	return all
@@ -213,7 +214,7 @@ type limit struct {
 	fraction string
 }
 
-const noLimit = int64(calc.Never)
+const noLimit = int64(units.Never)
 
 func limitOf(text string) (l limit, ok bool) {
 	whole, fraction, _ := strings.Cut(text, ".")
@@ -230,7 +231,7 @@ func words(list string) []string {
 
 // ScopeOf returns where a setting, or a broker default such as log.retention.hours, is changed.
 func ScopeOf(key string) Scope {
-	row, synonym, _ := calc.SettingOf(key)
+	row, synonym, _ := core.SettingOf(key)
 	switch {
 	case synonym == nil:
 		return table[row.Key].scope

@@ -7,26 +7,26 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
-func pairs(settings string) (all []calc.Pair) {
+func pairs(settings string) (all []core.Pair) {
 	for _, setting := range strings.Fields(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		all = append(all, calc.Pair{Key: key, Value: value})
+		all = append(all, core.Pair{Key: key, Value: value})
 	}
 	return all
 }
 
-func input(t *testing.T, settings string) (in calc.Input) {
+func input(t *testing.T, settings string) (in core.Input) {
 	for _, p := range pairs(settings) {
 		require.NoError(t, in.Set(p.Key, p.Value))
 	}
 	return in
 }
 
-func scenario(t *testing.T, settings string) calc.Scenario {
-	s, err := calc.NewScenario(input(t, settings))
+func scenario(t *testing.T, settings string) core.Scenario {
+	s, err := core.NewScenario(input(t, settings))
 	require.NoError(t, err)
 	return s
 }
@@ -40,7 +40,7 @@ func TestEverySettingHasOneEntry(t *testing.T) {
 		}
 	}
 	assert.Equal(t, len(table), listed+len(effective), "a key is listed twice")
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		entry := table[row.Key]
 		assert.NotEqual(t, Unlisted, entry.scope, "say in table.go what a change of %s does", row.Key)
 		assert.Equal(t, entry.deletes == Never, entry.loss == NoLoss, row.Key)
@@ -49,9 +49,9 @@ func TestEverySettingHasOneEntry(t *testing.T) {
 			assert.Contains(t, map[bool][]Scope{true: {BrokerDynamic, BrokerRestart, TopicCreation}, false: {Topic, Producer}}[row.Broker], entry.scope, row.Key)
 		}
 	}
-	assert.Len(t, table, len(calc.Settings()), "an entry has no setting")
+	assert.Len(t, table, len(core.Settings()), "an entry has no setting")
 	for _, key := range staticSynonyms {
-		_, synonym, _ := calc.SettingOf(key)
+		_, synonym, _ := core.SettingOf(key)
 		assert.NotNil(t, synonym, key)
 	}
 }
@@ -110,13 +110,13 @@ func TestRestart(t *testing.T) {
 		"log.retention.ms=30d": false, "orders:retention.ms=30d": false, "log.cleaner.threads=2": false, "disk=1TB": false,
 		"log.retention.check.interval.ms=5min": true, // the brokers may have another value
 	} {
-		assert.Equal(t, want, OfSettings(calc.Defaults(), pairs(change)...).Restart, change)
+		assert.Equal(t, want, OfSettings(core.Defaults(), pairs(change)...).Restart, change)
 	}
 }
 
 func TestASimulationAddsALossAndRemovesNone(t *testing.T) {
 	between := func(before, change string) Effect {
-		return OfRuns(new(calc.Run(scenario(t, before))), new(calc.Run(scenario(t, before+" "+change))))
+		return OfRuns(new(core.Run(scenario(t, before))), new(core.Run(scenario(t, before+" "+change))))
 	}
 	// The table has no loss for the index size, but a full index rolls the segment.
 	added := between("produce=1KiB/s retention.ms=1d", "segment.index.bytes=4KiB")

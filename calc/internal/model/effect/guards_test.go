@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // shown returns the configs that some output shows. All others are unknown.
@@ -82,11 +83,11 @@ func TestGuardsASideEffectThatCostsRecordsIsNamed(t *testing.T) {
 // A warning takes the age and the kind of the lost records from these fields.
 func TestGuardsAWarningNamesNoFewerRecordsThanAreLost(t *testing.T) {
 	for today, want := range map[string]Effect{
-		"":                                       {Policy: AnyPolicy, Retention: calc.Unlimited},
+		"":                                       {Policy: AnyPolicy, Retention: units.Unlimited},
 		"cleanup.policy=delete retention.ms=900": {Policy: OnlyDelete, Retention: 900},
-		"cleanup.policy=compact retention.ms=-1": {Policy: OnlyCompact, Retention: calc.Unlimited, Untiered: true},
-		"cleanup.policy=compact,delete":          {Policy: AnyPolicy, Retention: calc.Unlimited, Untiered: true},
-		"remote.storage.enable=false":            {Policy: AnyPolicy, Retention: calc.Unlimited, Untiered: true},
+		"cleanup.policy=compact retention.ms=-1": {Policy: OnlyCompact, Retention: units.Unlimited, Untiered: true},
+		"cleanup.policy=compact,delete":          {Policy: AnyPolicy, Retention: units.Unlimited, Untiered: true},
+		"remote.storage.enable=false":            {Policy: AnyPolicy, Retention: units.Unlimited, Untiered: true},
 	} {
 		assert.Equal(t, want, Of(shown(today), nil), today)
 	}
@@ -105,7 +106,7 @@ func TestGuardsRulingOutOneLossHidesNoOther(t *testing.T) {
 	assert.Equal(t, Expired, e.Loss)
 	assert.Equal(t, NoLoss, e.Without("segment.ms").Loss)
 
-	e.OldLife, e.NewLife = 2*calc.Day, calc.Day
+	e.OldLife, e.NewLife = 2*units.Day, units.Day
 	assert.Equal(t, Expired, e.Without("segment.ms").Loss, "a simulation has shown it")
 }
 
@@ -194,14 +195,14 @@ func TestGuardsNoMisreadDefaultExpiresRecords(t *testing.T) {
 }
 
 // simulated runs a topic. In its settings, ~ stands for a space.
-func simulated(t *testing.T, settings string) *calc.Answer {
-	var in calc.Input
+func simulated(t *testing.T, settings string) *core.Answer {
+	var in core.Input
 	for _, p := range pairs(settings) {
 		require.NoError(t, in.Set(p.Key, strings.ReplaceAll(p.Value, "~", " ")))
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(t, err)
-	return new(calc.Run(s))
+	return new(core.Run(s))
 }
 
 func TestGuardsAScheduledChangeHidesNoLoss(t *testing.T) {
@@ -256,17 +257,17 @@ func TestGuardsNoRecordIsPromisedALongerLifeThanItHas(t *testing.T) {
 	const topic, tiered = "produce=1KiB/s retention.ms=1d segment.ms=6h ", "remote.storage.enable=true local.retention.ms=1h "
 	for name, c := range map[string]struct {
 		settings string
-		life     calc.Millis
+		life     units.Millis
 		isBound  bool
 	}{
-		"steady writes":                     {"", 30*calc.Hour + 5*calc.Minute, true},
-		"writes stop before the first roll": {"produce.stop=1h", 25 * calc.Hour, false},
-		"remote segments expire":            {tiered, 30 * calc.Hour, false},
+		"steady writes":                     {"", 30*units.Hour + 5*units.Minute, true},
+		"writes stop before the first roll": {"produce.stop=1h", 25 * units.Hour, false},
+		"remote segments expire":            {tiered, 30 * units.Hour, false},
 		"only local copies are deleted":     {tiered + "horizon=20h", 0, false},
 		"nothing has expired yet":           {"horizon=20h", 0, false},
 	} {
 		life, isBound := BoundedLife(simulated(t, topic+c.settings))
-		assert.InDelta(t, int64(c.life), int64(life), float64(6*calc.Minute), name)
+		assert.InDelta(t, int64(c.life), int64(life), float64(6*units.Minute), name)
 		assert.Equal(t, c.isBound, isBound, name)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
@@ -47,30 +47,30 @@ func MayKeepLess(key, from, to string) bool {
 
 // Inherited returns the value that a topic config gets from some broker settings, in Kafka's notation, and the setting that decides
 // it. If none does, or its value is invalid, isSet is false, and the result is Kafka's default.
-func Inherited(key string, broker func(key string) (string, bool)) (value string, from calc.Pair, isSet bool) {
-	row, _, _ := calc.SettingOf(key)
+func Inherited(key string, broker func(key string) (string, bool)) (value string, from core.Pair, isSet bool) {
+	row, _, _ := core.SettingOf(key)
 	for _, s := range row.Inherits { // the finest unit comes first, and wins
 		text, ok := broker(s.Key)
 		if !ok {
 			continue
 		}
 		// A number counts even if it is out of bounds, as a retention of 0 is, because an input keeps it too.
-		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 && row.Kind != calc.KindWords {
-			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), calc.Pair{Key: s.Key, Value: text}, true
+		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 && row.Kind != core.KindWords {
+			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), core.Pair{Key: s.Key, Value: text}, true
 		}
-		if in := new(calc.Input); in.Set(s.Key, text) == nil {
+		if in := new(core.Input); in.Set(s.Key, text) == nil {
 			if value, ok := in.KafkaValue(key); ok {
-				return value, calc.Pair{Key: s.Key, Value: text}, true
+				return value, core.Pair{Key: s.Key, Value: text}, true
 			}
 		}
 	}
-	value, _ = calc.Defaults().KafkaValue(key)
+	value, _ = core.Defaults().KafkaValue(key)
 	if len(row.Inherits) == 0 { // no broker setting stands for it, as for remote.storage.enable
-		return value, calc.Pair{}, false
+		return value, core.Pair{}, false
 	}
 	// Kafka has its default in the coarsest unit, which a setting in any unit replaces.
 	coarsest := row.Inherits[len(row.Inherits)-1]
-	from = calc.Pair{Key: coarsest.Key, Value: value}
+	from = core.Pair{Key: coarsest.Key, Value: value}
 	if n, err := strconv.ParseInt(value, 10, 64); err == nil {
 		from.Value = strconv.FormatInt(n/coarsest.Unit, 10)
 	}
@@ -79,6 +79,6 @@ func Inherited(key string, broker func(key string) (string, bool)) (value string
 
 // IsInheritedFrom reports whether a broker setting is a default of a topic config.
 func IsInheritedFrom(key, brokerKey string) bool {
-	row, synonym, _ := calc.SettingOf(brokerKey)
+	row, synonym, _ := core.SettingOf(brokerKey)
 	return synonym != nil && row.Key == key
 }

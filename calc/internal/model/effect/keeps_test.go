@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 func TestEverySettingHasItsDefaultWithoutBrokerSettings(t *testing.T) {
-	for _, row := range calc.Settings() {
-		want, _ := calc.Defaults().KafkaValue(row.Key)
+	for _, row := range core.Settings() {
+		want, _ := core.Defaults().KafkaValue(row.Key)
 		value, _, isSet := Inherited(row.Key, func(string) (string, bool) { return "", false })
 		assert.Equal(t, want, value, row.Key)
 		assert.False(t, isSet, row.Key)

@@ -1,15 +1,17 @@
 package effect
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	retention "github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // OfRuns is [Of] for two simulations of a topic. It also follows the scheduled changes. The simulations can add a
 // loss to what the table says, and never remove one.
-func OfRuns(before, after *calc.Answer) Effect {
+func OfRuns(before, after *core.Answer) Effect {
 	old, now := before.Scenario, after.Scenario
 	e := OfInputs(old.Input(), now.Input())
 	oldLogs, newLogs := scheduledLogs(old), scheduledLogs(now)
@@ -32,9 +34,9 @@ func OfRuns(before, after *calc.Answer) Effect {
 }
 
 // scheduledLogs returns the configuration after each scheduled change of it.
-func scheduledLogs(s calc.Scenario) (logs []calc.LogConfig) {
+func scheduledLogs(s core.Scenario) (logs []sim.LogConfig) {
 	for _, step := range s.Steps() {
-		if change, ok := step.Do.(calc.Configure); ok {
+		if change, ok := step.Do.(sim.Configure); ok {
 			logs = append(logs, change.Log)
 		}
 	}
@@ -55,14 +57,14 @@ func (e Effect) Or(other Effect) Effect {
 
 // Life returns the longest time for which a record stays readable, or 0 if retention deletes none. It is also 0 for
 // an example throughput, which says nothing about the topic.
-func Life(a *calc.Answer) calc.Millis {
+func Life(a *core.Answer) units.Millis {
 	life, _ := BoundedLife(a)
 	return life
 }
 
 // BoundedLife is [Life], and reports whether that holds for every timing of the retention checks. The simulation has only one
 // timing, so its own age applies if no bound is close to it.
-func BoundedLife(a *calc.Answer) (life calc.Millis, isBound bool) {
+func BoundedLife(a *core.Answer) (life units.Millis, isBound bool) {
 	life = simulatedLife(a)
 	bound, known := retention.LongestAge(a.Scenario)
 	latest := intmath.Add(intmath.Add(life, life/20), a.Scenario.Broker().RetentionCheckInterval)
@@ -73,12 +75,12 @@ func BoundedLife(a *calc.Answer) (life calc.Millis, isBound bool) {
 }
 
 // rollsByIndex reports whether most segments roll before they reach segment.bytes or segment.ms, which the bound assumes.
-func rollsByIndex(a *calc.Answer) bool {
+func rollsByIndex(a *core.Answer) bool {
 	reason, _ := outcome.TopReason(a.Timeline.Counts().RollsBy)
 	return outcome.KeyOf(reason) == "segment.index.bytes"
 }
 
-func simulatedLife(a *calc.Answer) calc.Millis {
+func simulatedLife(a *core.Answer) units.Millis {
 	if !a.Scenario.Input().HasThroughput() {
 		return 0
 	}

@@ -1,19 +1,19 @@
 package infer
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // compare adds the size that the settings lead to, and the parts of the measured one. rates has the throughput of each
 // partition, or Unbounded if that is unknown.
-func (m *model) compare(s *measured.Size, sizes []calc.Bytes, rates []measured.PerDay) {
+func (m *model) compare(s *measured.Size, sizes []units.Bytes, rates []measured.PerDay) {
 	var total measured.PerDay
 	var last struct {
-		least, most calc.Bytes
+		least, most units.Bytes
 		ok          bool
 	}
 	settles := true
@@ -34,7 +34,7 @@ func (m *model) compare(s *measured.Size, sizes []calc.Bytes, rates []measured.P
 		s.Retained = -1
 	}
 	if allowed, limited := limit.OfReplica(m.log); limited && !s.Specified {
-		allowed = calc.Bytes(intmath.Mul(int64(allowed), int64(len(sizes))))
+		allowed = units.Bytes(intmath.Mul(int64(allowed), int64(len(sizes))))
 		if s.Age > 0 { // the throughput is known, and so are the writes between two checks
 			allowed = intmath.Add(allowed, s.Rate.In(limit.Window(m.log, m.scenario.Broker().RetentionCheckInterval)))
 		}
@@ -48,13 +48,13 @@ func (m *model) compare(s *measured.Size, sizes []calc.Bytes, rates []measured.P
 }
 
 // batchBytes returns the size of a full batch. An index has at most one entry per batch.
-func (m *model) batchBytes() calc.Bytes {
+func (m *model) batchBytes() units.Bytes {
 	b := m.scenario.Batch()
-	return calc.Bytes(b.MilliRecords * b.MilliBytesPerRecord / 1_000_000)
+	return units.Bytes(b.MilliRecords * b.MilliBytesPerRecord / 1_000_000)
 }
 
 // agreement compares a size with a specified throughput, to within a tenth.
-func agreement(s *measured.Size, rate measured.PerDay, compacted bool) (result measured.Agreement, nearest calc.Bytes) {
+func agreement(s *measured.Size, rate measured.PerDay, compacted bool) (result measured.Agreement, nearest units.Bytes) {
 	least, most := s.Least, s.Most
 	if s.Age > 0 && !compacted {
 		if least = rate.In(s.Age); most == 0 || least < most {
@@ -73,7 +73,7 @@ func agreement(s *measured.Size, rate measured.PerDay, compacted bool) (result m
 }
 
 // expected returns the range of one replica's size in the steady state. rate is Unbounded if it is unknown.
-func (m *model) expected(rate measured.PerDay) (low, high calc.Bytes, ok bool) {
+func (m *model) expected(rate measured.PerDay) (low, high units.Bytes, ok bool) {
 	allowed, limited := limit.OfReplica(m.log)
 	switch {
 	case rate == measured.Unbounded:
@@ -113,14 +113,14 @@ func (m *model) compacted(rate measured.PerDay) band {
 	if !ok || s.EventBound() > mostEvents {
 		return band{}
 	}
-	return envelopeFrom(calc.Survey(s.Plan(), nil), settled)
+	return envelopeFrom(sim.Survey(s.Plan(), nil), settled)
 }
 
 // retained returns the part of a replica that retention must still keep.
-func (m *model) retained(size calc.Bytes, rate measured.PerDay, age calc.Millis) calc.Bytes {
+func (m *model) retained(size units.Bytes, rate measured.PerDay, age units.Millis) units.Bytes {
 	switch {
 	case m.retention >= 0 && age > 0:
-		size = calc.Bytes(intmath.MulDiv(int64(size), int64(min(age, m.retention)), int64(age)))
+		size = units.Bytes(intmath.MulDiv(int64(size), int64(min(age, m.retention)), int64(age)))
 	case m.retention >= 0 && rate != measured.Unbounded:
 		size = min(size, rate.In(m.retention))
 	}

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 func TestWideBucketsHaveTheExtremesOfNarrowOnes(t *testing.T) {
@@ -25,7 +26,7 @@ func TestWideBucketsHaveTheExtremesOfNarrowOnes(t *testing.T) {
 	}
 	compared := 0
 	rapid.Check(t, func(t *rapid.T) {
-		var in calc.Input
+		var in core.Input
 		for _, c := range choices {
 			if value := rapid.SampledFrom(c.values).Draw(t, c.key); value != "" {
 				set(&in, c.key, value)
@@ -38,7 +39,7 @@ func TestWideBucketsHaveTheExtremesOfNarrowOnes(t *testing.T) {
 		set(&in, "produce", rate.Rate().Text())
 		if s, settled, ok := steady(in); ok {
 			compared++
-			require.Equal(t, envelopeFrom(calc.Survey(s.Plan(), nil), settled), envelopeFrom(surveyFrom(s, settled, nil), settled))
+			require.Equal(t, envelopeFrom(sim.Survey(s.Plan(), nil), settled), envelopeFrom(surveyFrom(s, settled, nil), settled))
 		}
 	})
 	require.Greater(t, compared, 10)

@@ -1,13 +1,14 @@
 package infer
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // At returns the scenario of a topic at a throughput of the whole topic, from an empty log. Without a specified horizon, it is
 // only as long as the peak needs. ok is false if it is invalid or would take too long to simulate.
-func At(in calc.Input, rate measured.PerDay) (s calc.Scenario, ok bool) {
+func At(in core.Input, rate measured.PerDay) (s core.Scenario, ok bool) {
 	for _, key := range [...]string{"produce", "topic.size", "partition.size", "oldest.record"} {
 		in.Reset(key)
 	}
@@ -15,12 +16,12 @@ func At(in calc.Input, rate measured.PerDay) (s calc.Scenario, ok bool) {
 	if !in.IsSet("horizon") && !in.IsSet("skew") && !in.IsSet("steps") && !in.IsSet("produce.growth") {
 		short := in
 		set(&short, "horizon", "1s")
-		if s, err := calc.NewScenario(short); err == nil {
-			if settled, _ := s.SteadyHorizon(); settled < 10*calc.Day && ShortHorizon(s, settled) < 7*calc.Day {
+		if s, err := core.NewScenario(short); err == nil {
+			if settled, _ := s.SteadyHorizon(); settled < 10*units.Day && ShortHorizon(s, settled) < 7*units.Day {
 				set(&in, "horizon", ShortHorizon(s, settled).Text())
 			}
 		}
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	return s, err == nil && Events(s) <= MostProbeEvents
 }

@@ -1,17 +1,17 @@
 package infer
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file raises a size limit that all partitions can reach to the largest one that fits at the known traffic.
 
 // LimitProbe is the fullest disk under a size limit. Its zero value does not fit.
 type LimitProbe struct {
-	Size          calc.Bytes // the limit
-	Used, Allowed calc.Bytes // both are 0 if the level is unknown
+	Size          units.Bytes // the limit
+	Used, Allowed units.Bytes // both are 0 if the level is unknown
 	// Reaching is the number of replicas on that disk which grow with the limit, byte for byte. It is 0 if that is unknown.
 	Reaching int64
 	Fits     bool // also false if something other than the level speaks against the limit
@@ -25,25 +25,25 @@ func (p LimitProbe) level() int64 {
 }
 
 // Projected returns the limit at which the disk has all it is allowed, if the same replicas reach it. It is 0 if those are unknown.
-func (p LimitProbe) Projected() calc.Bytes {
+func (p LimitProbe) Projected() units.Bytes {
 	if p.Reaching == 0 {
 		return 0
 	}
-	return max(p.Size+(p.Allowed-p.Used)/calc.Bytes(p.Reaching), 1)
+	return max(p.Size+(p.Allowed-p.Used)/units.Bytes(p.Reaching), 1)
 }
 
 // LimitSearch finds the largest size limit that fits.
 type LimitSearch struct {
-	From  LimitProbe // a limit that is known to fit
-	First calc.Bytes // the first limit to try; 0 to estimate it
-	Most  calc.Bytes
+	From  LimitProbe  // a limit that is known to fit
+	First units.Bytes // the first limit to try; 0 to estimate it
+	Most  units.Bytes
 	Units format.Units
-	Try   func(size calc.Bytes) LimitProbe
+	Try   func(size units.Bytes) LimitProbe
 }
 
 // Largest returns a limit that has been tried, and that can be written in the units. It is 0 unless that is at least 2 % above From.
 // Unlike [Highest], it needs few probes for a level that hardly rises with the limit, because most partitions stay below it.
-func (s LimitSearch) Largest() calc.Bytes {
+func (s LimitSearch) Largest() units.Bytes {
 	const mostProbes = 16
 	var earlier, over LimitProbe
 	projected := s.First
@@ -76,11 +76,11 @@ func (s LimitSearch) Largest() calc.Bytes {
 
 // nextLimit estimates the limit at which the disk has all it is allowed. earlier is the probe that fitted before, and over the lowest that
 // does not. Both may be empty. n counts the probes.
-func nextLimit(earlier, fits, over LimitProbe, n int) calc.Bytes {
+func nextLimit(earlier, fits, over LimitProbe, n int) units.Bytes {
 	// Each partition that stays below a limit makes the level rise more slowly, so this estimate is low.
 	guess := intmath.Add(fits.Size, fits.Size)
 	if fits.level() < allLevel && earlier.level() < fits.level() {
-		guess = min(crossing(earlier, fits), calc.Bytes(intmath.Mul(int64(fits.Size), 16)))
+		guess = min(crossing(earlier, fits), units.Bytes(intmath.Mul(int64(fits.Size), 16)))
 	}
 	middle := fits.Size + (over.Size-fits.Size)/2
 	switch isTooFull := over.level() >= allLevel; {
@@ -97,18 +97,18 @@ func nextLimit(earlier, fits, over LimitProbe, n int) calc.Bytes {
 }
 
 // crossing returns the limit at which the line through two probes reaches the allowed level. The second has the higher level.
-func crossing(low, high LimitProbe) calc.Bytes {
-	return intmath.Add(low.Size, calc.Bytes(intmath.MulDiv(int64(high.Size-low.Size), allLevel-low.level(), high.level()-low.level())))
+func crossing(low, high LimitProbe) units.Bytes {
+	return intmath.Add(low.Size, units.Bytes(intmath.MulDiv(int64(high.Size-low.Size), allLevel-low.level(), high.level()-low.level())))
 }
 
 // rounded returns a size as a setting has it.
-func (s LimitSearch) rounded(size calc.Bytes) calc.Bytes {
-	size, _ = calc.ParseBytes(s.Units.SettingDown(max(size, 1))) // it has just been written
+func (s LimitSearch) rounded(size units.Bytes) units.Bytes {
+	size, _ = units.ParseBytes(s.Units.SettingDown(max(size, 1))) // it has just been written
 	return size
 }
 
 // above returns a rounded size that exceeds another by at least a step, and by little more.
-func (s LimitSearch) above(size, step calc.Bytes) calc.Bytes {
+func (s LimitSearch) above(size, step units.Bytes) units.Bytes {
 	least := size + max(step, 1)
 	for next := least; ; next += next/1000 + 1 {
 		if rounded := s.rounded(next); rounded >= least {

@@ -7,21 +7,21 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestTheLargestLimitFitsAndALargerOneDoesNot(t *testing.T) {
 	t.Parallel()
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 500 {
-		const allowed = 800 * calc.GiB
-		partitions := make([]calc.Bytes, 2+rng.IntN(30)) // their sizes without a limit
+		const allowed = 800 * units.GiB
+		partitions := make([]units.Bytes, 2+rng.IntN(30)) // their sizes without a limit
 		for i := range partitions {
-			partitions[i] = calc.GiB << rng.IntN(11)
+			partitions[i] = units.GiB << rng.IntN(11)
 		}
 		knowsSlope, vetoAbove := rng.IntN(2) == 0, allowed>>rng.IntN(3) // something other than the level rejects larger limits
-		probe := func(size calc.Bytes) LimitProbe {
+		probe := func(size units.Bytes) LimitProbe {
 			p := LimitProbe{Size: size, Allowed: allowed}
 			for _, natural := range partitions {
 				p.Used += min(natural, size)
@@ -32,7 +32,7 @@ func TestTheLargestLimitFitsAndALargerOneDoesNot(t *testing.T) {
 			p.Fits = p.Used <= allowed && size <= vetoAbove
 			return p
 		}
-		search := LimitSearch{From: probe(allowed / calc.Bytes(len(partitions)+2)), Most: 2 * allowed, Units: format.Decimal, Try: probe}
+		search := LimitSearch{From: probe(allowed / units.Bytes(len(partitions)+2)), Most: 2 * allowed, Units: format.Decimal, Try: probe}
 		size := search.Largest()
 		if size == 0 {
 			assert.False(t, probe(search.From.Size+search.From.Size/30).Fits, partitions)
@@ -47,8 +47,8 @@ func TestTheLargestLimitFitsAndALargerOneDoesNot(t *testing.T) {
 func TestAnObjectionToEveryLimitEndsTheSearch(t *testing.T) {
 	t.Parallel()
 	probes := 0
-	search := LimitSearch{From: LimitProbe{Size: calc.GiB, Used: calc.GiB, Allowed: calc.TiB}, Most: calc.TiB, Units: format.Binary}
-	search.Try = func(calc.Bytes) LimitProbe {
+	search := LimitSearch{From: LimitProbe{Size: units.GiB, Used: units.GiB, Allowed: units.TiB}, Most: units.TiB, Units: format.Binary}
+	search.Try = func(units.Bytes) LimitProbe {
 		probes++
 		return LimitProbe{}
 	}

@@ -1,21 +1,22 @@
 package infer
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Limited is a topic that gets a size limit.
 type Limited struct {
-	Log calc.LogConfig
+	Log sim.LogConfig
 	// Between is what its hottest partition receives between two deletions; 0 if the throughput is unknown.
-	Between calc.Bytes
+	Between units.Bytes
 }
 
 // LimitedOf returns the topic whose hottest partition has a scenario.
-func LimitedOf(s calc.Scenario) Limited {
+func LimitedOf(s core.Scenario) Limited {
 	t := Limited{Log: s.Log()}
 	if s.Input().HasThroughput() {
 		t.Between = limit.WithoutStoredData(s).MostBytes(limit.Window(t.Log, s.Broker().RetentionCheckInterval))
@@ -24,7 +25,7 @@ func LimitedOf(s calc.Scenario) Limited {
 }
 
 // Replica returns the most that a replica stores under a size limit, with its indexes and partly used blocks.
-func (t Limited) Replica(size calc.Bytes) calc.Bytes {
+func (t Limited) Replica(size units.Bytes) units.Bytes {
 	const block, filesPerSegment = 4096, 4
 	logs := size + t.Between + t.Log.SegmentBytes
 	indexes := logs / max(t.Log.IndexIntervalBytes, block) * (sim.OffsetIndexEntry + sim.TimeIndexEntry)
@@ -38,9 +39,9 @@ func (t Limited) Replica(size calc.Bytes) calc.Bytes {
 
 // LargestSizeLimit returns the largest retention.bytes, to within 0.2 %, that all partitions of some topics can reach without
 // [usage.Fullest.Scaled] exceeding most. It returns 0 if there is none. topics are keyed by their index in the evaluation.
-func LargestSizeLimit(e *usage.Evaluation, topics map[int]Limited, survive usage.Failure, most calc.Bytes) calc.Bytes {
-	return LargestWithin(most, func(size calc.Bytes) (calc.Bytes, bool) {
-		replicas := map[int]calc.Bytes{}
+func LargestSizeLimit(e *usage.Evaluation, topics map[int]Limited, survive usage.Failure, most units.Bytes) units.Bytes {
+	return LargestWithin(most, func(size units.Bytes) (units.Bytes, bool) {
+		replicas := map[int]units.Bytes{}
 		for i, t := range topics {
 			replicas[i] = t.Replica(size)
 		}
@@ -50,10 +51,10 @@ func LargestSizeLimit(e *usage.Evaluation, topics map[int]Limited, survive usage
 }
 
 // LargestWithin is [LargestSizeLimit] for any rule, such as a reservation. needs returns the storage that a limit needs.
-func LargestWithin(most calc.Bytes, needs func(size calc.Bytes) (calc.Bytes, bool)) calc.Bytes {
+func LargestWithin(most units.Bytes, needs func(size units.Bytes) (units.Bytes, bool)) units.Bytes {
 	if least, ok := needs(1); !ok || least > most {
 		return 0
 	}
-	size, _ := Highest(int64(calc.GiB), int64(most), most, func(size int64) (calc.Bytes, bool) { return needs(calc.Bytes(size)) })
-	return calc.Bytes(size)
+	size, _ := Highest(int64(units.GiB), int64(most), most, func(size int64) (units.Bytes, bool) { return needs(units.Bytes(size)) })
+	return units.Bytes(size)
 }

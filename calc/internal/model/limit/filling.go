@@ -1,23 +1,24 @@
 package limit
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // FillingBytes returns what a partition receives in a span of time, for the question how long a size limit keeps records. That is the
 // average with its peaks, or that of the busiest week if the throughput grows or follows a series.
-func FillingBytes(s calc.Scenario, span calc.Millis) calc.Bytes {
-	in, week := s.Input(), min(7*calc.Day, s.Horizon())
+func FillingBytes(s core.Scenario, span units.Millis) units.Bytes {
+	in, week := s.Input(), min(7*units.Day, s.Horizon())
 	followsSeries := in.IsSet("produce.series") && !in.IsSet("backlog") // a backlog would make the first week the busiest
 	if in.IsSet("produce.growth") || followsSeries {
-		return calc.Bytes(intmath.MulDiv(int64(s.MostBytes(week)), int64(span), int64(week)))
+		return units.Bytes(intmath.MulDiv(int64(s.MostBytes(week)), int64(span), int64(week)))
 	}
 	return s.MeanBytes(span)
 }
 
 // KeptAtPeak returns for how long a size limit keeps records at the busiest time. kept is that time at an average throughput.
-func KeptAtPeak(s calc.Scenario, size calc.Bytes, kept calc.Millis) calc.Millis {
+func KeptAtPeak(s core.Scenario, size units.Bytes, kept units.Millis) units.Millis {
 	if s.Input().IsSet("backlog") {
 		s = WithoutStoredData(s)
 	}
@@ -25,7 +26,7 @@ func KeptAtPeak(s calc.Scenario, size calc.Bytes, kept calc.Millis) calc.Millis 
 	if s.MostBytes(kept-kept/200) <= room {
 		return kept // the throughput hardly varies
 	}
-	var low calc.Millis
+	var low units.Millis
 	for kept-low > max(kept/5000, 1) {
 		if middle := low + (kept-low)/2; s.MostBytes(middle) <= room {
 			low = middle
@@ -37,12 +38,12 @@ func KeptAtPeak(s calc.Scenario, size calc.Bytes, kept calc.Millis) calc.Millis 
 }
 
 // WithoutStoredData returns a scenario that starts with an empty log. Existing data is written at once, and would look like a burst.
-func WithoutStoredData(s calc.Scenario) calc.Scenario {
+func WithoutStoredData(s core.Scenario) core.Scenario {
 	in := s.Input()
 	for _, key := range [...]string{"backlog", "backlog.rate", "backlog.age", "topic.size", "partition.size", "oldest.record"} {
 		in.Reset(key)
 	}
-	if empty, err := calc.NewScenario(in); err == nil {
+	if empty, err := core.NewScenario(in); err == nil {
 		return empty
 	}
 	return s

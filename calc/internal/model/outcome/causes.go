@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file splits an excess of time or bytes into its causes.
@@ -35,24 +37,24 @@ const (
 // Cause is one contribution to an excess.
 type Cause struct {
 	Kind  CauseKind
-	Key   string      // the setting responsible, or ""
-	Time  calc.Millis // the delay, if it is one
-	Bytes calc.Bytes  // per replica, if the excess is a size
+	Key   string       // the setting responsible, or ""
+	Time  units.Millis // the delay, if it is one
+	Bytes units.Bytes  // per replica, if the excess is a size
 }
 
 // Negligible is the time by which records may outlive even the shortest retention without a finding.
-const Negligible = 30 * calc.Second
+const Negligible = 30 * units.Second
 
 // FarBeyond reports whether an age exceeds a retention time by more than a quarter.
-func FarBeyond(age, retention calc.Millis) bool {
+func FarBeyond(age, retention units.Millis) bool {
 	return retention >= 0 && age-retention > max(retention/4, Negligible)
 }
 
 // Overstay is records that outlive a retention time by more than a quarter.
 type Overstay struct {
-	Age, Retention calc.Millis
-	Causes         []Cause     // the largest first; each has its share of the excess
-	Active         calc.Millis // the longest time for which a segment is active; a size limit or a cleaning can make its share smaller
+	Age, Retention units.Millis
+	Causes         []Cause      // the largest first; each has its share of the excess
+	Active         units.Millis // the longest time for which a segment is active; a size limit or a cleaning can make its share smaller
 }
 
 // Main returns the largest cause, with its whole time.
@@ -109,14 +111,14 @@ func (o *Outcome) LocalOverstay() *Overstay {
 }
 
 // overstay ranks the causes of an age. intervalKey names the task that deletes expired segments.
-func (o *Outcome) overstay(retention, age calc.Millis, intervalKey string, interval calc.Millis) *Overstay {
+func (o *Outcome) overstay(retention, age units.Millis, intervalKey string, interval units.Millis) *Overstay {
 	excess := age - retention
 	if !FarBeyond(age, retention) || o.IsPurged() {
 		return nil
 	}
 	ahead := min(o.Simulated.Scenario.MostAhead(), excess)
 	active := o.ActiveTime()
-	if reason, _ := TopReason(o.Counts.RollsBy); reason == calc.ByRetention {
+	if reason, _ := TopReason(o.Counts.RollsBy); reason == sim.ByRetention {
 		active = 0 // the whole log expires before a segment fills
 	}
 	// Uneven traffic keeps some segments active for longer than the average, up to segment.ms.
@@ -147,9 +149,9 @@ func (o *Outcome) blocker() CauseKind {
 	switch s := o.Simulated.Scenario; {
 	case len(s.Outages()) > 0:
 		return RemoteOutage
-	case schedules[calc.HighWatermark](s):
+	case schedules[sim.HighWatermark](s):
 		return HeldWatermark
-	case schedules[calc.Restart](s):
+	case schedules[sim.Restart](s):
 		return BrokerRestart
 	case o.Log.TieredCopy():
 		return SlowUpload
@@ -161,8 +163,8 @@ func (o *Outcome) blocker() CauseKind {
 	return LateFirstCheck
 }
 
-func schedules[A calc.Action](s calc.Scenario) bool {
-	return slices.ContainsFunc(s.Steps(), func(step calc.Step) bool {
+func schedules[A sim.Action](s core.Scenario) bool {
+	return slices.ContainsFunc(s.Steps(), func(step sim.Step) bool {
 		_, is := step.Do.(A)
 		return is
 	})

@@ -3,20 +3,21 @@ package outcome
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // SettingChange is a setting whose effective value differs. A value is "" if the setting is not set and has no default.
 type SettingChange struct{ Key, Label, Before, After string }
 
 // ChangedSettings returns the settings that are set in at least one input and whose values differ.
-func ChangedSettings(baseline, changed *calc.Answer) (changes []SettingChange) {
+func ChangedSettings(baseline, changed *core.Answer) (changes []SettingChange) {
 	before, after := writtenInputs(baseline, changed)
-	for _, row := range calc.Settings() {
+	for _, row := range core.Settings() {
 		if !before.IsSet(row.Key) && !after.IsSet(row.Key) {
 			continue
 		}
-		value := func(in calc.Input) string {
+		value := func(in core.Input) string {
 			if !in.IsSet(row.Key) && (row.Key == "horizon" || row.Key == "brokers") {
 				return "" // the table's default does not apply to these
 			}
@@ -31,7 +32,7 @@ func ChangedSettings(baseline, changed *calc.Answer) (changes []SettingChange) {
 }
 
 // writtenInputs returns the inputs of two answers without the settings that only follow from a measured size.
-func writtenInputs(baseline, changed *calc.Answer) (before, after calc.Input) {
+func writtenInputs(baseline, changed *core.Answer) (before, after core.Input) {
 	before, after = baseline.Scenario.Input(), changed.Scenario.Input()
 	old, size := Placed(baseline).Measured, Placed(changed).Measured
 	if old.Applies() && size.Applies() {
@@ -50,27 +51,27 @@ func writtenInputs(baseline, changed *calc.Answer) (before, after calc.Input) {
 }
 
 // parsed returns a value that is equal for all spellings of a setting's text.
-func parsed(row *calc.Setting, text string) any {
+func parsed(row *core.Setting, text string) any {
 	for _, name := range row.Names {
-		if strings.EqualFold(text, name.Word) && name.Value == calc.Unlimited {
+		if strings.EqualFold(text, name.Word) && name.Value == units.Unlimited {
 			text = "-1"
 		}
 	}
 	var value any
 	var err error
 	switch row.Kind {
-	case calc.KindSize, calc.KindLength:
-		value, err = calc.ParseBytes(text)
-	case calc.KindDuration:
-		value, err = calc.ParseMillis(text)
-	case calc.KindVersion:
-		value, err = calc.ParseVersion(text)
-	case calc.KindRatio:
-		if ratio, err := calc.ParseRatio(text); err == nil {
+	case core.KindSize, core.KindLength:
+		value, err = units.ParseBytes(text)
+	case core.KindDuration:
+		value, err = units.ParseMillis(text)
+	case core.KindVersion:
+		value, err = units.ParseVersion(text)
+	case core.KindRatio:
+		if ratio, err := units.ParseRatio(text); err == nil {
 			value = ratio.String()
 		}
-	case calc.KindRate:
-		if rate, err := calc.ParseRate(text); err == nil {
+	case core.KindRate:
+		if rate, err := units.ParseRate(text); err == nil {
 			value = [2]any{rate.String(), rate.PerSecond()}
 		}
 	}

@@ -5,33 +5,35 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CompactedParts is what a compacted log would contain without retention, by the setting that determines each part.
 type CompactedParts struct {
-	keys   calc.Bytes // one record per key
-	dirty  calc.Bytes // written until a cleaning is due
-	recent calc.Bytes // too new to compact
-	Active calc.Bytes // the active segment
+	keys   units.Bytes // one record per key
+	dirty  units.Bytes // written until a cleaning is due
+	recent units.Bytes // too new to compact
+	Active units.Bytes // the active segment
 
 	dirtyKey, ActiveKey string
 }
 
 // CompactedPartsOf estimates the parts of a log that ends up compacted. keys is unlimited if every key is unique.
-func CompactedPartsOf(a *calc.Answer) (p CompactedParts) {
+func CompactedPartsOf(a *core.Answer) (p CompactedParts) {
 	s, c := a.Scenario, FinalConfig(a)
 	k, _ := s.Compaction()
 	stats, _ := a.Timeline.Cleaner()
 	p.keys, p.dirty, p.dirtyKey = k.LiveBytes, MaxBytes, "min.cleanable.dirty.ratio"
-	if k.Distribution == calc.UniqueKeys && k.Tombstones < calc.WholeRatio {
+	if k.Distribution == sim.UniqueKeys && k.Tombstones < sim.WholeRatio {
 		p.keys = MaxBytes
 	}
-	if c.MinCleanableRatio < calc.WholeRatio {
-		p.dirty = calc.Bytes(intmath.MulDiv(int64(p.keys), c.MinCleanableRatio, calc.WholeRatio-c.MinCleanableRatio))
+	if c.MinCleanableRatio < sim.WholeRatio {
+		p.dirty = units.Bytes(intmath.MulDiv(int64(p.keys), c.MinCleanableRatio, sim.WholeRatio-c.MinCleanableRatio))
 	}
-	if lag := c.MaxCompactionLagMs; lag != calc.Never && s.MostBytes(lag) < p.dirty {
+	if lag := c.MaxCompactionLagMs; lag != units.Never && s.MostBytes(lag) < p.dirty {
 		p.dirty, p.dirtyKey = s.MostBytes(lag), "max.compaction.lag.ms"
 	}
 	if c.MinCompactionLagMs > 0 {
@@ -45,7 +47,7 @@ func CompactedPartsOf(a *calc.Answer) (p CompactedParts) {
 }
 
 // closed returns the size of the closed segments just before a cleaning.
-func (p CompactedParts) closed() calc.Bytes {
+func (p CompactedParts) closed() units.Bytes {
 	return intmath.Add(intmath.Add(p.keys, p.dirty), p.recent)
 }
 
@@ -56,13 +58,13 @@ func (p CompactedParts) MostlyActive() bool { return p.Active > p.closed() }
 // the keys, because it grows with them.
 func (p CompactedParts) Limit() string {
 	withKeys := min(p.dirty, p.keys)
-	sizes := []calc.Bytes{intmath.Add(p.keys, withKeys), p.dirty - withKeys, p.recent, p.Active}
+	sizes := []units.Bytes{intmath.Add(p.keys, withKeys), p.dirty - withKeys, p.recent, p.Active}
 	keys := []string{"record.keys", p.dirtyKey, "min.compaction.lag.ms", p.ActiveKey}
 	return keys[slices.Index(sizes, slices.Max(sizes))]
 }
 
 // LimitedByCompaction reports whether compaction keeps the log smaller than its retention would.
-func LimitedByCompaction(a *calc.Answer) bool {
+func LimitedByCompaction(a *core.Answer) bool {
 	c, counts := FinalConfig(a), a.Timeline.Counts()
 	if !c.Compact || counts.Cleanings == 0 {
 		return false
@@ -72,16 +74,16 @@ func LimitedByCompaction(a *calc.Answer) bool {
 }
 
 // KeysAssumed reports whether the simulation treats every key as unique because no key count was specified.
-func KeysAssumed(a *calc.Answer) bool {
+func KeysAssumed(a *core.Answer) bool {
 	c, compacts := a.Scenario.Compaction()
 	return compacts && c.Enabled && c.KeysAssumed
 }
 
 // LargeActive is the size above which an active segment that dominates the log is worth a note, however soon it rolls.
-const LargeActive = 64 * calc.MiB
+const LargeActive = 64 * units.MiB
 
 // Cleaner returns the log cleaner's settings and statistics. ok is false unless it runs on a topic that ends up compacted.
-func (o *Outcome) Cleaner() (k calc.Compaction, stats calc.CleanerStats, ok bool) {
+func (o *Outcome) Cleaner() (k core.Compaction, stats sim.CleanerStats, ok bool) {
 	k, _ = o.Simulated.Scenario.Compaction()
 	stats, ok = o.Simulated.Timeline.Cleaner()
 	return k, stats, ok && o.Log.Compact && o.Peak.Log.Bytes > 0

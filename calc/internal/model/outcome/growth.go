@@ -3,10 +3,12 @@ package outcome
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/upload"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says whether a simulated log stops growing.
@@ -29,13 +31,13 @@ const (
 )
 
 // GrowthOf returns the reason why the local log would grow forever under the scenario's final settings.
-func GrowthOf(a *calc.Answer) Growth {
+func GrowthOf(a *core.Answer) Growth {
 	if !KeepsProducing(a) {
 		return GrowthEnds
 	}
 	c := FinalConfig(a)
 	local := LocalRetention(c)
-	unlimited := !Deletes(c) || (local.Ms < 0 || local.Ms == calc.Never) && limit.IsUnlimited(local.Bytes)
+	unlimited := !Deletes(c) || (local.Ms < 0 || local.Ms == units.Never) && limit.IsUnlimited(local.Bytes)
 	switch {
 	case c.Compact:
 		if g := compactedGrowth(a, unlimited); g != GrowthEnds {
@@ -47,7 +49,7 @@ func GrowthOf(a *calc.Answer) Growth {
 		return GrowthNoRetention
 	}
 	switch {
-	case c.TieredCopy() && slices.ContainsFunc(a.Scenario.Outages(), func(o calc.Outage) bool { return o.To == calc.Never && o.From <= a.Timeline.Until() }):
+	case c.TieredCopy() && slices.ContainsFunc(a.Scenario.Outages(), func(o sim.Outage) bool { return o.To == units.Never && o.From <= a.Timeline.Until() }):
 		return GrowthOutage
 	case c.TieredCopy() && UploadLimit(a) != "" && StillGrowing(a):
 		return GrowthSlowUpload
@@ -60,25 +62,25 @@ func GrowthOf(a *calc.Answer) Growth {
 }
 
 // compactedGrowth returns why a compacted log grows forever. unlimited means that no retention limit applies.
-func compactedGrowth(a *calc.Answer, unlimited bool) Growth {
+func compactedGrowth(a *core.Answer, unlimited bool) Growth {
 	k, _ := a.Scenario.Compaction()
 	switch c := FinalConfig(a); {
 	case !k.Enabled:
 		return GrowthNoCleaner
 	case !unlimited:
-	case c.MinCleanableRatio >= calc.WholeRatio && c.MaxCompactionLagMs == calc.Never:
+	case c.MinCleanableRatio >= sim.WholeRatio && c.MaxCompactionLagMs == units.Never:
 		return GrowthNeverCleaned
-	case k.Distribution == calc.UniqueKeys && k.Tombstones < calc.WholeRatio:
+	case k.Distribution == sim.UniqueKeys && k.Tombstones < sim.WholeRatio:
 		return GrowthUniqueKeys
 	}
 	return GrowthEnds
 }
 
 // KeepsProducing reports whether records are written and the producers never stop.
-func KeepsProducing(a *calc.Answer) bool { return producesAfter(a, calc.Never-1) }
+func KeepsProducing(a *core.Answer) bool { return producesAfter(a, units.Never-1) }
 
 // producesAfter reports whether records are still written after a time that is not before the horizon.
-func producesAfter(a *calc.Answer, at calc.Millis) bool {
+func producesAfter(a *core.Answer, at units.Millis) bool {
 	s, in := a.Scenario, a.Scenario.Input()
 	if _, deleted := s.TopicDeleted(); deleted || a.Timeline.Peak().Log.Bytes == 0 {
 		return false
@@ -86,51 +88,51 @@ func producesAfter(a *calc.Answer, at calc.Millis) bool {
 	if s.WritesUntil() <= at {
 		return false
 	}
-	burst, _ := calc.ParseRate(in.Get("burst.rate")) // the scenario is valid
-	if every, err := calc.ParseMillis(in.Get("burst.every")); err == nil && every != calc.Never && !burst.Zero() {
+	burst, _ := units.ParseRate(in.Get("burst.rate")) // the scenario is valid
+	if every, err := units.ParseMillis(in.Get("burst.every")); err == nil && every != units.Never && !burst.Zero() {
 		return true // the horizon can end in the pause between two bursts
 	}
 	// A backlog, a single burst or a measured series can end while the simulation goes on.
 	_, given := in.Given("produce.series")
-	if rate, err := calc.ParseRate(in.Get("produce")); given || err == nil && rate.Zero() {
+	if rate, err := units.ParseRate(in.Get("produce")); given || err == nil && rate.Zero() {
 		until := a.Timeline.Until()
-		return LogEnd(a.Timeline.At(max(until/2, until-7*calc.Day))) < a.Timeline.LogEnd()
+		return LogEnd(a.Timeline.At(max(until/2, until-7*units.Day))) < a.Timeline.LogEnd()
 	}
 	return true
 }
 
 // LogEnd returns the log end offset.
-func LogEnd(s *calc.Simulation) calc.Offset {
+func LogEnd(s *sim.Simulation) units.Offset {
 	_, _, end, _ := s.Offsets()
 	return end
 }
 
 // UploadLimit returns the setting that keeps the uploads of the simulated partition slower than its writes, or "".
-func UploadLimit(a *calc.Answer) string {
+func UploadLimit(a *core.Answer) string {
 	remote, ok := a.Scenario.Remote()
 	switch rate := int64(a.Scenario.MeanRate()); {
 	case !ok:
-	case upload.Of(FinalConfig(a), remote.CopyQuota, calc.ByteRate(rate)).FallsBehind():
+	case upload.Of(FinalConfig(a), remote.CopyQuota, units.ByteRate(rate)).FallsBehind():
 		return upload.QuotaKey
 	case !remote.Upload.Zero() && remote.Upload.PerSecond() < rate:
 		return "remote.upload.rate"
-	case upload.TooSlow(FinalConfig(a), remote, calc.ByteRate(rate)):
+	case upload.TooSlow(FinalConfig(a), remote, units.ByteRate(rate)):
 		return "remote.upload.latency"
 	}
 	return ""
 }
 
 // highWatermarkHeld reports whether the high watermark or the last stable offset is frozen when the simulation ends.
-func highWatermarkHeld(a *calc.Answer) bool {
+func highWatermarkHeld(a *core.Answer) bool {
 	var watermark, stable bool
 	for _, step := range a.Scenario.Steps() {
 		if step.At > a.Timeline.Until() {
 			continue
 		}
 		switch do := step.Do.(type) {
-		case calc.HighWatermark:
+		case sim.HighWatermark:
 			watermark = do.Offset != -1
-		case calc.LastStable:
+		case sim.LastStable:
 			stable = do.Offset != -1
 		}
 	}
@@ -139,19 +141,19 @@ func highWatermarkHeld(a *calc.Answer) bool {
 }
 
 // ThroughputGrows reports whether produce.growth is positive.
-func ThroughputGrows(s calc.Scenario) bool { return monthlyGrowth(s) > 0 }
+func ThroughputGrows(s core.Scenario) bool { return monthlyGrowth(s) > 0 }
 
 // monthlyGrowth returns produce.growth in billionths.
-func monthlyGrowth(s calc.Scenario) int64 {
+func monthlyGrowth(s core.Scenario) int64 {
 	f, _ := figure.Parse(s.Input().Get("produce.growth"), figure.Context{Want: figure.Growth}) // the scenario is valid
-	return f.Value * (calc.WholeRatio / figure.Whole)
+	return f.Value * (sim.WholeRatio / figure.Whole)
 }
 
 // StillGrowing reports whether disk usage has not leveled off when the simulation ends.
-func StillGrowing(a *calc.Answer) bool {
+func StillGrowing(a *core.Answer) bool {
 	t := a.Timeline
 	if KeepsTodaysData(a) {
-		return risesAfter(t, t.Until()/2, func(b *calc.Bucket) calc.Bytes { return b.Allocated.High })
+		return risesAfter(t, t.Until()/2, func(b *sim.Bucket) units.Bytes { return b.Allocated.High })
 	}
 	// A tiered log can delete at regular intervals and still fall behind with its uploads.
 	if _, steady := t.Band(); steady && UploadLimit(a) == "" || !producesAfter(a, t.Until()) {
@@ -165,14 +167,14 @@ func StillGrowing(a *calc.Answer) bool {
 	}
 	if FinalConfig(a).Compact {
 		// Cleanings of a growing log are far apart, and each one doubles the disk usage for a moment.
-		return risesAfter(t, t.Until()/3*2, func(b *calc.Bucket) calc.Bytes { return b.Log.High })
+		return risesAfter(t, t.Until()/3*2, func(b *sim.Bucket) units.Bytes { return b.Log.High })
 	}
-	return risesAfter(t, t.Until()/10*9, func(b *calc.Bucket) calc.Bytes { return b.Allocated.High })
+	return risesAfter(t, t.Until()/10*9, func(b *sim.Bucket) units.Bytes { return b.Allocated.High })
 }
 
 // risesAfter reports whether a size exceeds its earlier maximum by more than 2 % after a time.
-func risesAfter(t *calc.Timeline, at calc.Millis, size func(*calc.Bucket) calc.Bytes) bool {
-	var before, after calc.Bytes
+func risesAfter(t *sim.Timeline, at units.Millis, size func(*sim.Bucket) units.Bytes) bool {
+	var before, after units.Bytes
 	for _, b := range t.Envelope() {
 		if b.To <= at {
 			before = max(before, size(&b))
@@ -184,10 +186,10 @@ func risesAfter(t *calc.Timeline, at calc.Millis, size func(*calc.Bucket) calc.B
 }
 
 // KeepsGrowing reports whether disk usage would exceed the peak in a longer simulation, as far as this one shows.
-func KeepsGrowing(a *calc.Answer) bool { return GrowthOf(a) != GrowthEnds || StillGrowing(a) }
+func KeepsGrowing(a *core.Answer) bool { return GrowthOf(a) != GrowthEnds || StillGrowing(a) }
 
 // Settles reports whether something other than a size limit ends the growth of the log.
-func Settles(a *calc.Answer) bool {
+func Settles(a *core.Answer) bool {
 	c := FinalConfig(a)
 	return limit.Expires(c) || c.Compact && a.Scenario.Input().IsSet("record.keys") || a.Scenario.HorizonGiven()
 }

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what happens after the simulated time.
@@ -17,11 +19,11 @@ import (
 const maxExtension = 2_000_000
 
 // MaxHorizon is the longest horizon that can be simulated.
-const MaxHorizon = 100 * 365 * calc.Day
+const MaxHorizon = 100 * 365 * units.Day
 
 // BeyondHorizon simulates past the horizon, if the answer may change there: to the steady state or, for a log that
 // never stops growing, until the disk is full. It returns nil if that is unnecessary or too expensive.
-func (o *Outcome) BeyondHorizon() *calc.Answer {
+func (o *Outcome) BeyondHorizon() *core.Answer {
 	if !o.extendedOnce {
 		o.extendedOnce = true
 		o.extended = o.extend()
@@ -29,13 +31,13 @@ func (o *Outcome) BeyondHorizon() *calc.Answer {
 	return o.extended
 }
 
-func (o *Outcome) extend() *calc.Answer {
+func (o *Outcome) extend() *core.Answer {
 	a, until := o.Simulated, o.Simulated.Timeline.Until()
 	if _, deleted := a.Scenario.TopicDeleted(); deleted || a.Timeline.Err() != nil {
 		return nil
 	}
-	longer := func(in calc.Input) *calc.Answer {
-		s, err := calc.NewScenario(in)
+	longer := func(in core.Input) *core.Answer {
+		s, err := core.NewScenario(in)
 		if err != nil || s.Horizon() <= until || CostOf(s) > maxExtension {
 			return nil
 		}
@@ -44,14 +46,14 @@ func (o *Outcome) extend() *calc.Answer {
 	in := a.Scenario.Input()
 	if o.Endless() {
 		u := a.Disk
-		if u == nil || u.Full.At != calc.Never {
+		if u == nil || u.Full.At != units.Never {
 			return nil
 		}
 		// Usage that grows faster or slower than it has so far gets a second, longer try.
-		for _, percent := range []calc.Millis{110, 400} {
-			days := min(o.estimateFull()*percent/100, MaxHorizon-calc.Day) / calc.Day
-			_ = in.Set("horizon", ((days + 1) * calc.Day).Text())
-			if extended := longer(in); extended == nil || extended.Disk.Full.At != calc.Never {
+		for _, percent := range []units.Millis{110, 400} {
+			days := min(o.estimateFull()*percent/100, MaxHorizon-units.Day) / units.Day
+			_ = in.Set("horizon", ((days + 1) * units.Day).Text())
+			if extended := longer(in); extended == nil || extended.Disk.Full.At != units.Never {
 				return extended
 			}
 		}
@@ -81,7 +83,7 @@ func (o *Outcome) Endless() bool {
 }
 
 // EventualSize estimates what retention will keep of a log from which nothing has been deleted yet. It is 0 for other logs.
-func (o *Outcome) EventualSize() calc.Bytes {
+func (o *Outcome) EventualSize() units.Bytes {
 	local := LocalRetention(o.Log)
 	if o.Log.Compact || o.Counts.Deletions > 0 || !StillGrowing(o.Simulated) {
 		return 0
@@ -98,8 +100,8 @@ func (o *Outcome) EventualSize() calc.Bytes {
 
 // SlowGrowth returns what a log without retention adds to the fullest broker in ten years. slow is true if that is at
 // most half of the space that other topics leave or, without a disk, 100 GiB. Such a topic is often meant to keep all its records.
-func (o *Outcome) SlowGrowth() (size calc.Bytes, slow bool) {
-	s, room := o.Simulated.Scenario, 100*calc.GiB
+func (o *Outcome) SlowGrowth() (size units.Bytes, slow bool) {
+	s, room := o.Simulated.Scenario, 100*units.GiB
 	size = usage.OverheadOf(s.Input().Given).On(Times(s.MeanBytes(usage.LongestFill), o.Replicas))
 	if u := o.Simulated.Disk; u != nil {
 		room = (u.Size - Placed(o.Simulated).Dir.Others) / 2
@@ -109,12 +111,12 @@ func (o *Outcome) SlowGrowth() (size calc.Bytes, slow bool) {
 }
 
 // TimeFor estimates the time in which some bytes are written, if volume is written in span. It is at most [MaxHorizon].
-func TimeFor(bytes, volume calc.Bytes, span calc.Millis) calc.Millis {
-	return min(calc.Millis(intmath.MulDiv(int64(max(bytes, 0)), int64(span), int64(max(volume, 1)))), MaxHorizon)
+func TimeFor(bytes, volume units.Bytes, span units.Millis) units.Millis {
+	return min(units.Millis(intmath.MulDiv(int64(max(bytes, 0)), int64(span), int64(max(volume, 1)))), MaxHorizon)
 }
 
 // AtLargest returns the simulation that shows the log at its largest, or nil if none does, because it keeps growing.
-func (o *Outcome) AtLargest() *calc.Answer {
+func (o *Outcome) AtLargest() *core.Answer {
 	if o.Endless() || o.BeyondHorizon() == nil && StillGrowing(o.Simulated) {
 		return nil
 	}
@@ -122,15 +124,15 @@ func (o *Outcome) AtLargest() *calc.Answer {
 }
 
 // FullLater returns when a disk that holds out until the horizon is full, or Never. estimated reports that no simulation reaches that time.
-func (o *Outcome) FullLater() (at calc.Millis, estimated bool) {
+func (o *Outcome) FullLater() (at units.Millis, estimated bool) {
 	if extended := o.BeyondHorizon(); extended != nil {
 		return extended.Disk.Full.At, false
 	}
 	if !o.Endless() && o.EventualSize() == 0 || o.estimateFull() >= MaxHorizon {
-		return calc.Never, false
+		return units.Never, false
 	}
 	if needed, _ := o.Simulated.Scenario.SteadyHorizon(); !KeepsProducing(o.Simulated) && o.estimateFull() > needed {
-		return calc.Never, false // the producers stop before
+		return units.Never, false // the producers stop before
 	}
 	return o.estimateFull(), true
 }
@@ -144,24 +146,24 @@ func (o *Outcome) KeepsItsPace() bool {
 		return false
 	}
 	const fewestPeriods = 10 // an incomplete one then changes the pace by less than a tenth
-	period := calc.Millis(0)
+	period := units.Millis(0)
 	if in.IsSet("produce.weekly") {
-		period = 7 * calc.Day
+		period = 7 * units.Day
 	} else if in.IsSet("produce.daily") || in.IsSet("topic.peak") {
-		period = calc.Day
+		period = units.Day
 	}
 	return s.Horizon() >= fewestPeriods*period
 }
 
 // estimateFull extrapolates when a growing log fills its disk. The result is at most [MaxHorizon].
-func (o *Outcome) estimateFull() calc.Millis {
+func (o *Outcome) estimateFull() units.Millis {
 	if o.fullAt == 0 {
 		o.fullAt = min(o.extrapolate(), MaxHorizon)
 	}
 	return o.fullAt
 }
 
-func (o *Outcome) extrapolate() calc.Millis {
+func (o *Outcome) extrapolate() units.Millis {
 	a, placed := o.Simulated, Placed(o.Simulated)
 	growth := monthlyGrowth(a.Scenario)
 	followsThroughput := o.Growth == GrowthThroughput
@@ -171,16 +173,16 @@ func (o *Outcome) extrapolate() calc.Millis {
 	}
 	if followsThroughput && o.Counts.Deletions > 0 { // retention works, so the size follows the throughput
 		size, room, at := a.Disk.Most.Bytes-placed.Dir.Others, a.Disk.Size-placed.Dir.Others, a.Timeline.Until()
-		for ; size < room && at < MaxHorizon; at += 30 * calc.Day {
-			next := calc.Bytes(intmath.MulDiv(int64(max(size, 0)), calc.WholeRatio+growth, calc.WholeRatio))
+		for ; size < room && at < MaxHorizon; at += 30 * units.Day {
+			next := units.Bytes(intmath.MulDiv(int64(max(size, 0)), sim.WholeRatio+growth, sim.WholeRatio))
 			if next >= room {
-				return at + TimeFor(room-size, next-size, 30*calc.Day)
+				return at + TimeFor(room-size, next-size, 30*units.Day)
 			}
 			size = next
 		}
 		return at
 	}
-	outlook := usage.Outlook{Growth: usage.Growth(growth / (calc.WholeRatio / figure.Whole)), Retention: calc.Never, Limit: MaxBytes}
+	outlook := usage.Outlook{Growth: usage.Growth(growth / (sim.WholeRatio / figure.Whole)), Retention: units.Never, Limit: MaxBytes}
 	if local := LocalRetention(o.Log); Deletes(o.Log) && (o.Growth == GrowthEnds || o.Growth == GrowthThroughput) { // nothing blocks retention
 		if local.Ms >= 0 {
 			outlook.Retention = local.Ms
@@ -193,13 +195,13 @@ func (o *Outcome) extrapolate() calc.Millis {
 }
 
 // FullAtRate returns when the disk is full at a throughput of the whole topic, or 0 if that is not known.
-func (o *Outcome) FullAtRate(rate string) calc.Millis {
+func (o *Outcome) FullAtRate(rate string) units.Millis {
 	in := o.Simulated.Scenario.Input()
-	_ = in.Set("topic.produce", rate) // calc.NewScenario validates it
-	s, err := calc.NewScenario(in)
+	_ = in.Set("topic.produce", rate) // core.NewScenario validates it
+	s, err := core.NewScenario(in)
 	if err != nil || CostOf(s) > maxExtension {
 		_ = in.Set("horizon", "1d") // the rest is extrapolated
-		s, err = calc.NewScenario(in)
+		s, err = core.NewScenario(in)
 	}
 	if err != nil || CostOf(s) > maxExtension {
 		return 0
@@ -208,18 +210,18 @@ func (o *Outcome) FullAtRate(rate string) calc.Millis {
 	if a == nil || a.Disk == nil {
 		return 0
 	}
-	if a.Disk.Full.At != calc.Never {
+	if a.Disk.Full.At != units.Never {
 		return a.Disk.Full.At
 	}
 	growing := Of(a, o.Run)
-	if at, estimated := growing.FullLater(); at != calc.Never && (!estimated || growing.KeepsItsPace()) {
+	if at, estimated := growing.FullLater(); at != units.Never && (!estimated || growing.KeepsItsPace()) {
 		return at
 	}
 	return 0
 }
 
 // KeepsTodaysData reports whether the simulation of a change ends before today's records have expired. Its deletions then show no steady state.
-func KeepsTodaysData(a *calc.Answer) bool {
+func KeepsTodaysData(a *core.Answer) bool {
 	log := a.Scenario.Log()
 	retention, _ := log.LocalRetention()
 	needed, _ := a.Scenario.SteadyHorizon()

@@ -7,21 +7,22 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // simulate runs settings of the form key=value, in which ~ stands for a space.
 func simulate(t *testing.T, settings string) *outcome.Outcome {
 	t.Helper()
-	var in calc.Input
+	var in core.Input
 	for field := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(field, "=")
 		require.NoError(t, in.Set(key, strings.ReplaceAll(value, "~", " ")))
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(t, err)
-	return outcome.Of(new(calc.Run(s)), outcome.RunToEnd)
+	return outcome.Of(new(core.Run(s)), outcome.RunToEnd)
 }
 
 func TestBurstsGoOnAfterAPause(t *testing.T) {
@@ -29,7 +30,7 @@ func TestBurstsGoOnAfterAPause(t *testing.T) {
 	o := simulate(t, bursts+"30d")
 	assert.Equal(t, outcome.GrowthNoRetention, o.Growth)
 	at, _ := o.FullLater()
-	assert.Equal(t, 150*calc.Day, at/calc.Day*calc.Day)
+	assert.Equal(t, 150*units.Day, at/units.Day*units.Day)
 	assert.Equal(t, outcome.GrowthEnds, simulate(t, bursts+"never").Growth)
 }
 
@@ -38,9 +39,9 @@ func TestALogGrowsUntilALateStop(t *testing.T) {
 	o := simulate(t, late+"864GB")
 	assert.True(t, outcome.StillGrowing(o.Simulated))
 	at, _ := o.FullLater()
-	assert.InEpsilon(t, int64(10*calc.Day), int64(at), 0.05)
+	assert.InEpsilon(t, int64(10*units.Day), int64(at), 0.05)
 	at, _ = simulate(t, late+"500TB").FullLater()
-	assert.Equal(t, calc.Never, at)
+	assert.Equal(t, units.Never, at)
 }
 
 func TestLatencyLimitsUploads(t *testing.T) {

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file counts the remote segments that smaller segments lead to. A fix chooses their size for the local retention, but each is an
@@ -26,16 +28,16 @@ type segmentCounts struct{ before, after int64 }
 func (c segmentCounts) multiplies() bool { return c.before > 0 && c.after/2 >= c.before }
 
 // Add counts a topic, some number of times. The keys of its fix have no topic names.
-func (r *RemoteSegments) Add(topic calc.Input, times int, fix []calc.Pair) {
-	if !slices.ContainsFunc(fix, func(p calc.Pair) bool { return p.Key == "segment.ms" || p.Key == "segment.bytes" }) {
+func (r *RemoteSegments) Add(topic core.Input, times int, fix []core.Pair) {
+	if !slices.ContainsFunc(fix, func(p core.Pair) bool { return p.Key == "segment.ms" || p.Key == "segment.bytes" }) {
 		return
 	}
 	topic.Reset("skew") // the average partition stands for all
-	s, err := calc.NewScenario(topic)
+	s, err := core.NewScenario(topic)
 	if err != nil { // the question reports it
 		return
 	}
-	if daily := s.MeanBytes(calc.Day); !topic.HasThroughput() {
+	if daily := s.MeanBytes(units.Day); !topic.HasThroughput() {
 		r.AddLogs(s.Log(), 0, 1, fix)
 	} else if daily > 0 {
 		r.AddLogs(s.Log(), daily, s.Partitions()*int64(times), fix)
@@ -43,7 +45,7 @@ func (r *RemoteSegments) Add(topic calc.Input, times int, fix []calc.Pair) {
 }
 
 // AddLogs counts partitions that each receive some bytes per day, which are 0 if that is unknown.
-func (r *RemoteSegments) AddLogs(before calc.LogConfig, daily calc.Bytes, partitions int64, fix []calc.Pair) {
+func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partitions int64, fix []core.Pair) {
 	if !before.TieredCopy() {
 		return
 	}
@@ -56,40 +58,40 @@ func (r *RemoteSegments) AddLogs(before calc.LogConfig, daily calc.Bytes, partit
 	case after.SegmentMs < before.SegmentMs:
 		r.perPartition = segmentCounts{remoteSegments(before, 0), remoteSegments(after, 0)}
 	default:
-		r.perTiB = segmentCounts{int64(calc.TiB / before.SegmentBytes), int64(calc.TiB / after.SegmentBytes)}
+		r.perTiB = segmentCounts{int64(units.TiB / before.SegmentBytes), int64(units.TiB / after.SegmentBytes)}
 	}
 }
 
 // withLimits returns a config with the segment and retention settings of a fix, whose values are valid.
-func withLimits(log calc.LogConfig, fix []calc.Pair) calc.LogConfig {
+func withLimits(log sim.LogConfig, fix []core.Pair) sim.LogConfig {
 	for _, p := range fix {
 		switch p.Key {
 		case "segment.ms":
-			log.SegmentMs, _ = calc.ParseMillis(p.Value)
+			log.SegmentMs, _ = units.ParseMillis(p.Value)
 		case "segment.bytes":
-			log.SegmentBytes, _ = calc.ParseBytes(p.Value)
+			log.SegmentBytes, _ = units.ParseBytes(p.Value)
 		case "retention.ms":
-			log.RetentionMs, _ = calc.ParseMillis(p.Value)
+			log.RetentionMs, _ = units.ParseMillis(p.Value)
 		case "retention.bytes":
-			log.RetentionBytes, _ = calc.ParseBytes(p.Value)
+			log.RetentionBytes, _ = units.ParseBytes(p.Value)
 		}
 	}
 	return log
 }
 
 // remoteSegments returns those of a partition that receives some bytes per day. With 0, only the times count.
-func remoteSegments(log calc.LogConfig, daily calc.Bytes) int64 {
+func remoteSegments(log sim.LogConfig, daily units.Bytes) int64 {
 	kept, active := log.RetentionMs, log.SegmentMs
 	if limit.IsForever(kept) {
-		kept = calc.Never
+		kept = units.Never
 	}
 	if daily > 0 {
-		active = min(active, TimeFor(log.SegmentBytes, daily, calc.Day))
+		active = min(active, TimeFor(log.SegmentBytes, daily, units.Day))
 	}
 	if daily > 0 && !limit.IsUnlimited(log.RetentionBytes) {
-		kept = min(kept, TimeFor(log.RetentionBytes, daily, calc.Day))
+		kept = min(kept, TimeFor(log.RetentionBytes, daily, units.Day))
 	}
-	if kept == calc.Never {
+	if kept == units.Never {
 		kept = format.Year
 	}
 	return max(int64(kept/max(active, 1)), 1)
@@ -125,7 +127,7 @@ func roughly(n int64) string {
 }
 
 // RemoteSegmentsWith is [RemoteSegments.Clause] for one topic.
-func RemoteSegmentsWith(topic calc.Input, fix []calc.Pair) string {
+func RemoteSegmentsWith(topic core.Input, fix []core.Pair) string {
 	var r RemoteSegments
 	r.Add(topic, 1, fix)
 	return r.Clause()

@@ -1,8 +1,9 @@
 package outcome
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says how large and how many the segments are, and what rolls them.
@@ -14,7 +15,7 @@ const MapLimit = 65_530
 const ManySegmentsFrom = 2000
 
 // LargestSegment returns the size that a segment reaches before it rolls, and the setting that rolls it.
-func (o *Outcome) LargestSegment() (calc.Bytes, string) {
+func (o *Outcome) LargestSegment() (units.Bytes, string) {
 	if byTime := o.Simulated.Scenario.MostBytes(o.Log.SegmentMs); o.Log.SegmentMs < o.Simulated.Timeline.Until() && byTime < o.Log.SegmentBytes {
 		return byTime, "segment.ms"
 	}
@@ -35,15 +36,15 @@ func (o *Outcome) IndexRolls() (n int64) {
 }
 
 // IndexedSegment returns the average size of a segment if a full index has rolled every one, and otherwise 0.
-func (o *Outcome) IndexedSegment() calc.Bytes {
+func (o *Outcome) IndexedSegment() units.Bytes {
 	if o.Counts.Rolls == 0 || o.IndexRolls() < o.Counts.Rolls {
 		return 0
 	}
-	return o.Simulated.Scenario.MeanBytes(o.Simulated.Timeline.Until()) / calc.Bytes(o.Counts.Rolls)
+	return o.Simulated.Scenario.MeanBytes(o.Simulated.Timeline.Until()) / units.Bytes(o.Counts.Rolls)
 }
 
 // fullSegment returns the size at which a segment is full, and the setting that decides it.
-func (o *Outcome) fullSegment() (calc.Bytes, string) {
+func (o *Outcome) fullSegment() (units.Bytes, string) {
 	if indexed := o.IndexedSegment(); 0 < indexed && indexed < o.Log.SegmentBytes {
 		return indexed, indexKey
 	}
@@ -59,7 +60,7 @@ func (o *Outcome) PreallocationKey() string {
 }
 
 // rolledByTime is the reason of a roll by segment.ms.
-const rolledByTime calc.Reason = "segment.ms"
+const rolledByTime sim.Reason = "segment.ms"
 
 // maxRollSearch is the number of events up to which the longest roll is found by a replay.
 const maxRollSearch = 50_000
@@ -72,8 +73,8 @@ func (o *Outcome) LongestRollKey() string {
 
 // roll is the end of the time for which a segment is active.
 type roll struct {
-	reason calc.Reason
-	active calc.Millis // [calc.Never] if the simulation has too many events to search
+	reason sim.Reason
+	active units.Millis // [units.Never] if the simulation has too many events to search
 }
 
 func (o *Outcome) longestRoll() roll {
@@ -87,19 +88,19 @@ func (o *Outcome) findLongestRoll() roll {
 	t := o.Simulated.Timeline
 	if o.Counts.Events > maxRollSearch {
 		if o.Counts.RollsBy.Of(rolledByTime) > 0 {
-			return roll{rolledByTime, calc.Never} // it is the upper limit for every segment
+			return roll{rolledByTime, units.Never} // it is the upper limit for every segment
 		}
 		reason, _ := TopReason(o.Counts.RollsBy)
-		return roll{reason, calc.Never}
+		return roll{reason, units.Never}
 	}
-	var reason calc.Reason
-	var last, longest calc.Millis
+	var reason sim.Reason
+	var last, longest units.Millis
 	for e := range t.Events(0, t.Until()) {
-		if e.Kind != calc.Roll {
+		if e.Kind != sim.Roll {
 			continue
 		}
 		active := e.At - last
-		if e.Reason == calc.ByRetention {
+		if e.Reason == sim.ByRetention {
 			active -= max(LocalRetention(o.Log).Ms, 0) // it was idle for that long
 		}
 		if last = e.At; active > longest {
@@ -107,12 +108,12 @@ func (o *Outcome) findLongestRoll() roll {
 		}
 	}
 	// The last segment has not rolled yet, so its recent growth decides.
-	sim := t.At(t.Until())
-	if active, ok := sim.SegmentOf(LogEnd(sim) - 1); ok && active.Active && t.Until()-active.First > longest {
+	simulation := t.At(t.Until())
+	if active, ok := simulation.SegmentOf(LogEnd(simulation) - 1); ok && active.Active && t.Until()-active.First > longest {
 		age := t.Until() - active.First
 		earlier, _ := t.At(t.Until() - age/2).LifeOf(active.Base)
 		if size, key := o.fullSegment(); age+TimeFor(size-active.Bytes, active.Bytes-earlier.Bytes, age/2) < o.Log.MaxSegmentMs() {
-			return roll{calc.Reason(key), age}
+			return roll{sim.Reason(key), age}
 		}
 		return roll{rolledByTime, age}
 	}
@@ -120,9 +121,9 @@ func (o *Outcome) findLongestRoll() roll {
 }
 
 // ActiveTime estimates how long a segment stays active at the average throughput.
-func (o *Outcome) ActiveTime() calc.Millis {
+func (o *Outcome) ActiveTime() units.Millis {
 	size, _ := o.fullSegment()
-	return min(TimeFor(size, o.Simulated.Scenario.MeanBytes(calc.Day), calc.Day), o.Log.SegmentMs)
+	return min(TimeFor(size, o.Simulated.Scenario.MeanBytes(units.Day), units.Day), o.Log.SegmentMs)
 }
 
 // MainRollKey returns the setting behind most rolls, or "".

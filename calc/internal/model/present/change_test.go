@@ -8,20 +8,21 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func planOf(t *testing.T, settings string) calc.Plan {
+func planOf(t *testing.T, settings string) sim.Plan {
 	t.Helper()
-	var pairs []calc.Pair
+	var pairs []core.Pair
 	for _, setting := range strings.Fields(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		pairs = append(pairs, calc.Pair{Key: key, Value: value})
+		pairs = append(pairs, core.Pair{Key: key, Value: value})
 	}
-	s, err := changed(calc.Input{}, pairs...)
+	s, err := changed(core.Input{}, pairs...)
 	require.NoError(t, err, settings)
 	return s.Plan()
 }
@@ -38,8 +39,8 @@ func TestAResumedLogEqualsOneWithTheChangeAsAStep(t *testing.T) {
 		"", "produce=7kB/s", "produce=50kB/s", "produce.stop=1", "retention.ms=1d", "retention.ms=4d", "retention.bytes=500MB", "segment.ms=20min",
 		"segment.bytes=300MB", "cleanup.policy=delete " + tiered + "6h",
 	}
-	const now = 7 * calc.Day
-	axis := usage.Axis{Horizon: 6*calc.Day - 1, Span: 3 * calc.Hour}
+	const now = 7 * units.Day
+	axis := usage.Axis{Horizon: 6*units.Day - 1, Span: 3 * units.Hour}
 	random := rand.New(rand.NewPCG(1, 2))
 	for range testsize.Pick(1, 5) {
 		for _, kind := range kinds {
@@ -55,7 +56,7 @@ func TestAResumedLogEqualsOneWithTheChangeAsAStep(t *testing.T) {
 				_, got := axis.Series(sim.SurveyUntil(usage.PastOf(before).After(now).Continue(after), nil, axis.Span, nil), true)
 				for i := 1; i < axis.Len(); i++ { // only the step shows the first retention check
 					size := want.At(int(now/axis.Span) + i)
-					require.InDelta(t, int64(size), int64(got.At(i)), float64(size/50+calc.MiB), "%s--with %s, interval %d", old, change, i)
+					require.InDelta(t, int64(size), int64(got.At(i)), float64(size/50+units.MiB), "%s--with %s, interval %d", old, change, i)
 				}
 			}
 		}

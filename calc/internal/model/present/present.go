@@ -6,8 +6,10 @@ package present
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Basis says where a log comes from.
@@ -36,28 +38,28 @@ const (
 
 // Log is a partition's log from now on.
 type Log struct {
-	calc.Answer // its Timeline is that of Plan
-	Plan        calc.Plan
+	core.Answer // its Timeline is that of Plan
+	Plan        sim.Plan
 	Basis       Basis
 	Outlook     Outlook
-	Daily       calc.Bytes // written per day
+	Daily       units.Bytes // written per day
 
 	// Stored reports that the plan first writes what the partition has today, until Now. Otherwise the log starts empty.
 	Stored  bool
-	Now     calc.Millis
+	Now     units.Millis
 	Undated bool // the ages of the stored records are unknown
 
-	Partition string        // its name, if it was scanned or listed
-	Bases     []calc.Offset // of the listed segments
+	Partition string         // its name, if it was scanned or listed
+	Bases     []units.Offset // of the listed segments
 }
 
 // Of returns the log that the input of a simulation describes. alive cancels a further simulation by returning false.
-func Of(a *calc.Answer, unexplained bool, alive func() bool) *Log {
+func Of(a *core.Answer, unexplained bool, alive func() bool) *Log {
 	s := a.Scenario
 	in, config := s.Input(), s.Log()
-	l := &Log{Answer: *a, Plan: s.Plan(), Basis: Simulated, Outlook: Continues, Daily: s.MeanBytes(calc.Day)}
+	l := &Log{Answer: *a, Plan: s.Plan(), Basis: Simulated, Outlook: Continues, Daily: s.MeanBytes(units.Day)}
 	age := Age(in)
-	hasSize := entered(in, "partition.size", calc.ParseBytes)+entered(in, "topic.size", calc.ParseBytes) > 0
+	hasSize := entered(in, "partition.size", units.ParseBytes)+entered(in, "topic.size", units.ParseBytes) > 0
 	if !hasSize && !in.HasThroughput() && !l.illustrate(age) {
 		return &Log{Answer: *a}
 	}
@@ -78,9 +80,9 @@ func Of(a *calc.Answer, unexplained bool, alive func() bool) *Log {
 }
 
 // Age returns the entered age of the oldest record, or 0.
-func Age(in calc.Input) calc.Millis { return entered(in, "oldest.record", calc.ParseMillis) }
+func Age(in core.Input) units.Millis { return entered(in, "oldest.record", units.ParseMillis) }
 
-func entered[T any](in calc.Input, key string, parse func(string) (T, error)) (value T) {
+func entered[T any](in core.Input, key string, parse func(string) (T, error)) (value T) {
 	if text, given := in.Given(key); given {
 		value, _ = parse(text) // the scenario is valid
 	}
@@ -88,9 +90,9 @@ func entered[T any](in calc.Input, key string, parse func(string) (T, error)) (v
 }
 
 // isRunOf reports whether a simulation starts with the entered log, so that it need not be repeated.
-func (l *Log) isRunOf(a *calc.Answer) bool {
+func (l *Log) isRunOf(a *core.Answer) bool {
 	return l.Basis == Entered && l.Outlook == Continues && l.Plan.Remote == nil &&
-		slices.Equal(calc.NewSimulation(l.Plan).Played(0).Lives(), a.Timeline.At(0).Lives())
+		slices.Equal(sim.NewSimulation(l.Plan).Played(0).Lives(), a.Timeline.At(0).Lives())
 }
 
 // Run simulates the plan.
@@ -99,16 +101,16 @@ func (l *Log) Run(alive func() bool) {
 		l.Plan.Until = l.Now
 		l.Plan.Cleaner = nil
 	}
-	l.Timeline = calc.RunPlan(l.Plan, calc.Regular{}, func(calc.Millis) bool { return alive() })
+	l.Timeline = sim.RunPlan(l.Plan, sim.Regular{}, func(units.Millis) bool { return alive() })
 }
 
 // illustrate sets the throughput at which the settings have the effect that an answer without one states: a size limit is
 // reached, or a quiet segment outlives the retention time. It reports false if they have neither.
-func (l *Log) illustrate(age calc.Millis) bool {
+func (l *Log) illustrate(age units.Millis) bool {
 	s := l.Scenario
 	config := s.Log()
 	_, hasDisk := s.Disk()
-	quiet := min(calc.KiB*calc.Bytes(calc.Day/calc.Second), perDay(config.SegmentBytes/3*2, min(config.MaxSegmentMs(), max(age, 14*calc.Day))))
+	quiet := min(units.KiB*units.Bytes(units.Day/units.Second), perDay(config.SegmentBytes/3*2, min(config.MaxSegmentMs(), max(age, 14*units.Day))))
 	full := intmath.Add(config.RetentionBytes, config.SegmentBytes/2)
 	expires := config.RetentionMs >= 0
 	l.Basis = Illustrated
@@ -122,7 +124,7 @@ func (l *Log) illustrate(age calc.Millis) bool {
 	case config.RetentionBytes > 0 && age > 0:
 		l.Daily = perDay(config.RetentionBytes, age)
 	case config.RetentionBytes >= 0 && expires:
-		l.Daily = perDay(full, min(config.RetentionMs/2, calc.Day))
+		l.Daily = perDay(full, min(config.RetentionMs/2, units.Day))
 	case config.RetentionBytes >= 0:
 		l.Daily = full
 	case expires && !hasDisk:
@@ -130,24 +132,24 @@ func (l *Log) illustrate(age calc.Millis) bool {
 	default:
 		return false
 	}
-	illustrated, err := changed(s.Input(), calc.Pair{Key: "produce", Value: calc.RateOf(max(l.Daily, 1), calc.Day).Text()})
+	illustrated, err := changed(s.Input(), core.Pair{Key: "produce", Value: units.RateOf(max(l.Daily, 1), units.Day).Text()})
 	if err == nil {
 		l.Scenario, l.Plan = illustrated, illustrated.Plan()
 	}
 	return err == nil
 }
 
-func perDay(size calc.Bytes, time calc.Millis) calc.Bytes {
-	return calc.Bytes(intmath.MulDiv(int64(size), int64(calc.Day), int64(max(time, 1))))
+func perDay(size units.Bytes, time units.Millis) units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(size), int64(units.Day), int64(max(time, 1))))
 }
 
 // changed returns the scenario of an input with other settings. An empty value unsets its key.
-func changed(in calc.Input, settings ...calc.Pair) (calc.Scenario, error) {
+func changed(in core.Input, settings ...core.Pair) (core.Scenario, error) {
 	for _, p := range settings {
 		in.Reset(p.Key)
 		if p.Value != "" {
 			_ = in.Set(p.Key, p.Value) // NewScenario reports an invalid value
 		}
 	}
-	return calc.NewScenario(in)
+	return core.NewScenario(in)
 }

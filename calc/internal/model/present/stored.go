@@ -4,39 +4,41 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // keepingAll are the settings under which a scenario starts with its measured size, whatever that is.
-var keepingAll = []calc.Pair{
+var keepingAll = []core.Pair{
 	{Key: "retention.ms", Value: "-1"}, {Key: "retention.bytes", Value: "-1"}, {Key: "cleanup.policy", Value: "delete"},
 	{Key: "remote.storage.enable", Value: "false"}, {Key: "timestamps"}, {Key: "steps"}, {Key: "restart.all"}, {Key: "horizon", Value: "1s"},
 }
 
 // store makes the plan start with the entered size and age. It reports false if that log cannot be simulated.
-func (l *Log) store(hasSize bool, age calc.Millis, unexplained bool) bool {
+func (l *Log) store(hasSize bool, age units.Millis, unexplained bool) bool {
 	in, config := l.Scenario.Input(), l.Scenario.Log()
 	settings := slices.Clone(keepingAll)
 	local, _ := config.LocalRetention()
-	active := min(config.MaxSegmentMs(), calc.Millis(intmath.MulDiv(int64(calc.Day), int64(config.SegmentBytes), int64(max(l.Daily, 1)))))
+	active := min(config.MaxSegmentMs(), units.Millis(intmath.MulDiv(int64(units.Day), int64(config.SegmentBytes), int64(max(l.Daily, 1)))))
 	if config.TieredCopy() && local >= 0 && age > intmath.Add(local, active) {
 		age = 0 // the oldest record is in remote storage
-		settings = append(settings, calc.Pair{Key: "oldest.record"})
+		settings = append(settings, core.Pair{Key: "oldest.record"})
 	}
 	if age > 0 {
-		settings = append(settings, calc.Pair{Key: "timestamp.shift"})
+		settings = append(settings, core.Pair{Key: "timestamp.shift"})
 	}
 	if !hasSize {
 		size := l.Scenario.MeanBytes(age)
 		if config.RetentionBytes >= 0 {
 			size = min(size, intmath.Add(config.RetentionBytes, config.SegmentBytes/2))
 		}
-		settings = append(settings, calc.Pair{Key: "skew"}, calc.Pair{Key: "partition.size", Value: max(size, 1).Text()})
+		settings = append(settings, core.Pair{Key: "skew"}, core.Pair{Key: "partition.size", Value: max(size, 1).Text()})
 	}
 	if !in.HasThroughput() {
 		l.Daily, l.Outlook = 0, NoThroughput
-		settings = append(settings, calc.Pair{Key: "produce", Value: "0"})
+		settings = append(settings, core.Pair{Key: "produce", Value: "0"})
 	}
 	kept, err := changed(in, settings...)
 	if err != nil {
@@ -56,7 +58,7 @@ func (l *Log) store(hasSize bool, age calc.Millis, unexplained bool) bool {
 	past := kept.Plan()
 	if config.TieredCopy() {
 		written, _ := cut(past.Steps, 0)
-		written = append(written, calc.Step{Do: calc.CopiedTo{Offset: DatesOf(past, 0).End - 2}}) // never the active segment
+		written = append(written, sim.Step{Do: sim.CopiedTo{Offset: DatesOf(past, 0).End - 2}}) // never the active segment
 		past.Steps = &written
 	}
 	past.Log.SegmentMs = config.MaxSegmentMs()
@@ -66,29 +68,29 @@ func (l *Log) store(hasSize bool, age calc.Millis, unexplained bool) bool {
 
 // Dates are the timestamps of the records that a plan has written by some time.
 type Dates struct {
-	End     calc.Offset // the log end offset at that time
-	Outlier calc.Offset // of a single record from the future, or -1
+	End     units.Offset // the log end offset at that time
+	Outlier units.Offset // of a single record from the future, or -1
 
 	runs []datedRun
 }
 
 type datedRun struct {
-	first    calc.Offset
-	from     calc.Millis
+	first    units.Offset
+	from     units.Millis
 	num, den int64 // milliseconds per record
 }
 
 // DatesOf returns the timestamps of what a plan writes until a time.
-func DatesOf(plan calc.Plan, now calc.Millis) Dates {
+func DatesOf(plan sim.Plan, now units.Millis) Dates {
 	d := Dates{Outlier: -1}
 	steps, _ := cut(plan.Steps, now)
 	for _, step := range steps {
-		run, appends := step.Do.(calc.Append)
+		run, appends := step.Do.(sim.Append)
 		if !appends {
 			continue
 		}
 		dated := datedRun{d.End, step.At + run.Timestamp.Shift, run.IntervalNum, run.IntervalDen * run.Records * run.Batches}
-		if run.Timestamp.Kind == calc.FixedTimestamp {
+		if run.Timestamp.Kind == sim.FixedTimestamp {
 			dated = datedRun{d.End, run.Timestamp.From, int64(run.Timestamp.Step), run.Records}
 		}
 		if last := len(d.runs) - 1; last >= 0 && d.runs[last].from > max(dated.from, now) {
@@ -96,17 +98,17 @@ func DatesOf(plan calc.Plan, now calc.Millis) Dates {
 			d.runs[last].from = dated.from
 		}
 		d.runs = append(d.runs, dated)
-		d.End += calc.Offset(run.Count * run.Batches * run.Records)
+		d.End += units.Offset(run.Count * run.Batches * run.Records)
 	}
 	return d
 }
 
 // At returns the timestamp of a record below End. For the outlier, it is that of its neighbours.
-func (d *Dates) At(o calc.Offset) calc.Millis {
-	i, found := slices.BinarySearchFunc(d.runs, o, func(r datedRun, o calc.Offset) int { return cmp.Compare(r.first, o) })
+func (d *Dates) At(o units.Offset) units.Millis {
+	i, found := slices.BinarySearchFunc(d.runs, o, func(r datedRun, o units.Offset) int { return cmp.Compare(r.first, o) })
 	if !found {
 		i--
 	}
 	r := d.runs[i]
-	return r.from + calc.Millis(intmath.MulDiv(int64(o-r.first), r.num, r.den))
+	return r.from + units.Millis(intmath.MulDiv(int64(o-r.first), r.num, r.den))
 }

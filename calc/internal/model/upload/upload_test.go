@@ -6,17 +6,18 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/upload"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func tiered(t *testing.T, settings ...string) calc.Scenario {
-	var in calc.Input
+func tiered(t *testing.T, settings ...string) core.Scenario {
+	var in core.Input
 	settings = append([]string{"remote.storage.enable", "true", "local.retention.ms", "1min", "horizon", "6h", upload.QuotaKey, "100kB"}, settings...)
 	for i := 0; i < len(settings); i += 2 {
 		require.NoError(t, in.Set(settings[i], settings[i+1]))
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	require.NoError(t, err)
 	return s
 }
@@ -36,7 +37,7 @@ func TestTheRuleAgreesWithTheSimulationOfOnePartition(t *testing.T) {
 	} {
 		s := tiered(t, "produce", c.rate, "segment.bytes", c.segment, "segment.ms", c.roll)
 		assert.Equal(t, c.behind, s.UploadsFallBehind(s.MeanRate()), c)
-		assert.Equal(t, c.behind, calc.Run(s).Timeline.Peak().Log.Bytes > s.MeanBytes(30*calc.Minute), c)
+		assert.Equal(t, c.behind, core.Run(s).Timeline.Peak().Log.Bytes > s.MeanBytes(30*units.Minute), c)
 	}
 }
 

@@ -3,7 +3,7 @@ package notation
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
 )
@@ -14,10 +14,10 @@ func RealKey(name, setting string) string {
 	if !names.LooksLikeBrokerKey(name) {
 		return ""
 	}
-	if written, synonym, _ := calc.SettingOf(names.Dotted(name)); synonym != nil || written.Broker {
+	if written, synonym, _ := core.SettingOf(names.Dotted(name)); synonym != nil || written.Broker {
 		return ""
 	}
-	row, synonym, _ := calc.SettingOf(setting)
+	row, synonym, _ := core.SettingOf(setting)
 	unit, _ := names.CutUnit(names.Words(name))
 	switch {
 	case row.Broker || synonym != nil:
@@ -36,7 +36,7 @@ func RealKey(name, setting string) string {
 
 // IgnoredText returns the clauses about a name for which [RealKey] has returned a key.
 func IgnoredText(name, key string) string {
-	return fmt.Sprintf("Kafka ignores %s, and the broker's key is %s; this answer still uses its value", calc.Printable(name), key)
+	return fmt.Sprintf("Kafka ignores %s, and the broker's key is %s; this answer still uses its value", core.Printable(name), key)
 }
 
 // WrittenOption is the option in which a link keeps such names, as NAME:VALUE/NAME:VALUE.

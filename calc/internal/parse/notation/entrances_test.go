@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/sheet"
@@ -54,18 +54,18 @@ func write(t *rapid.T, hundredths int64, number string) written {
 	period, periodText := pickUnit(t, periods)
 	time, timeText := pickUnit(t, times)
 	return rapid.SampledFrom([]written{
-		{"topic.produce", pick(t, "topic.produce|throughput|Write rate"), number + sizeText + periodText, units.RateOf(calc.Bytes(hundredths*size), calc.Millis(100*period))},
-		{"topic.produce", pick(t, "topic.produce|messageRate"), number + magnitudeText + pick(t, " msg| events| spans") + periodText, units.RecordRateOf(hundredths*magnitude, calc.Millis(100*period))},
+		{"topic.produce", pick(t, "topic.produce|throughput|Write rate"), number + sizeText + periodText, units.RateOf(units.Bytes(hundredths*size), units.Millis(100*period))},
+		{"topic.produce", pick(t, "topic.produce|messageRate"), number + magnitudeText + pick(t, " msg| events| spans") + periodText, units.RecordRateOf(hundredths*magnitude, units.Millis(100*period))},
 		{"retention.ms", pick(t, "retention.ms|retention|TTL"), number + timeText, hundredths * time / 100},
 		{"retention.bytes", pick(t, "retention.bytes|retention_size"), number + sizeText, hundredths * size / 100},
 		{"topic.keys", pick(t, "topic.keys|Unique keys"), number + magnitudeText, hundredths * magnitude / 100},
 	}).Draw(t, "setting")
 }
 
-func valueOf(t *rapid.T, p calc.Pair) any {
+func valueOf(t *rapid.T, p core.Pair) any {
 	in := link.Input(link.Pairs{p})
 	if p.Key == "topic.produce" {
-		rate, err := calc.ParseRate(p.Value)
+		rate, err := units.ParseRate(p.Value)
 		require.NoError(t, err)
 		return rate
 	}
@@ -76,7 +76,7 @@ func valueOf(t *rapid.T, p calc.Pair) any {
 }
 
 // entrances returns the setting as each way into Partsize reads it.
-func entrances(t *rapid.T, w written) map[string]calc.Pair {
+func entrances(t *rapid.T, w written) map[string]core.Pair {
 	typed := link.Pairs{{Key: w.name, Value: w.text}}
 	var in scenario.Input
 	in.Settings = typed
@@ -93,13 +93,13 @@ func entrances(t *rapid.T, w written) map[string]calc.Pair {
 	table := []byte("Topic\t" + w.name + "\na\t" + w.text)
 	file, err := sheet.Read(table)
 	require.NoError(t, err)
-	cell := calc.Pair{Key: w.key, Value: file.Topics[0].Workload[w.key]}
+	cell := core.Pair{Key: w.key, Value: file.Topics[0].Workload[w.key]}
 	for _, s := range file.Topics[0].Settings {
-		cell = calc.Pair{Key: s.Key, Value: s.Value}
+		cell = core.Pair{Key: s.Key, Value: s.Value}
 	}
 	pasted, err := sheet.Report(table, sheet.Corrections{})
 	require.NoError(t, err)
-	return map[string]calc.Pair{
+	return map[string]core.Pair{
 		"argument": arguments.Settings[0], "field": {Key: field.Key, Value: field.Value}, "link": {Key: w.key, Value: linked},
 		"Markdown block": link.WithKeys(typed)[0], "cell": cell, "pasted cell": pasted.Rows[0].Settings[0], "Go API": {Key: w.key, Value: w.text},
 	}
@@ -117,7 +117,7 @@ func TestEntrancesAgree(t *testing.T) {
 			require.Equal(t, w.key, p.Key, entrance)
 			require.Equal(t, w.value, valueOf(t, p), "%s: %s", entrance, w.text)
 		}
-		if rate, ok := w.value.(calc.Rate); ok {
+		if rate, ok := w.value.(units.Rate); ok {
 			series, err := kafkaconf.ReadSeries(strings.NewReader(fmt.Sprintf("time\tthroughput\n0d\t%s\n1d\t%[1]s\n", w.text)), kafkaconf.SeriesOptions{})
 			require.NoError(t, err, w.text)
 			first := series.Pieces[0]
@@ -142,11 +142,11 @@ func TestHintsGiveWhatWasMeant(t *testing.T) {
 		r, err := link.ReadSetting(w.name, w.text)
 		message := r.Doubt
 		if err != nil {
-			message = calc.Problems(err)[0].Hint
+			message = core.Problems(err)[0].Hint
 		}
 		if message == "" { // only 8,760 hours has one reading: nobody writes hours with three decimals
 			require.Regexp(t, `,\d+[ -]?h`, w.text)
-			require.Equal(t, meanings[1]*36_000, valueOf(t, calc.Pair{Key: r.Key, Value: r.Value}))
+			require.Equal(t, meanings[1]*36_000, valueOf(t, core.Pair{Key: r.Key, Value: r.Value}))
 			return
 		}
 		var offered []any
@@ -154,7 +154,7 @@ func TestHintsGiveWhatWasMeant(t *testing.T) {
 			followed, err := link.ReadSetting(m[1], m[2])
 			require.NoError(t, err)
 			require.Empty(t, followed.Doubt)
-			offered = append(offered, valueOf(t, calc.Pair{Key: followed.Key, Value: followed.Value}))
+			offered = append(offered, valueOf(t, core.Pair{Key: followed.Key, Value: followed.Value}))
 		}
 		require.Len(t, offered, 2, message)
 		require.Contains(t, offered, w.value, "%s: %s", w.text, message)

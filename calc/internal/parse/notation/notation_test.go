@@ -8,12 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func read(argument string) (notation.Reading, *calc.FieldError) {
+func read(argument string) (notation.Reading, *units.FieldError) {
 	name, text, _ := strings.Cut(argument, "=")
 	return notation.Read(name, text)
 }
@@ -162,7 +163,7 @@ func TestNoReading(t *testing.T) {
 		"produce=5 msg/s x 200 bytes (each host)", "produce=50 stores x 1/s (per till)",
 		"produce=1000/s x 2k logs", "retention.m=604800000", "retention.s=604800000",
 	} {
-		if r, err := read(form); assert.NotNil(t, err, "%s is read as %v", form, r.Pair) && err.Problem != calc.ProblemUnknownSetting {
+		if r, err := read(form); assert.NotNil(t, err, "%s is read as %v", form, r.Pair) && err.Problem != core.ProblemUnknownSetting {
 			assert.NotEmpty(t, err.WayOut(), form)
 		}
 	}

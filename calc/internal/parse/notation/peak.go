@@ -4,14 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // WithPeakRates returns the settings with a rate in place of each daily peak that is a factor, such as 3x. A factor stays as it is,
 // and so invalid, unless the settings have the throughput of the same topic.
-func WithPeakRates(settings []calc.Pair) []calc.Pair {
+func WithPeakRates(settings []core.Pair) []core.Pair {
 	settings = slices.Clone(settings)
 	for i, p := range settings {
 		topic, name := cutTopic(p.Key)
@@ -20,7 +21,7 @@ func WithPeakRates(settings []calc.Pair) []calc.Pair {
 		}
 		if r, _ := Read(name, p.Value); r.IsFactor {
 			if rate := throughputOf(topic, settings); !rate.Zero() {
-				settings[i] = calc.Pair{Key: topic + peakKey, Value: rate.Scaled(r.Figure.Value, r.Figure.Divisor).ShortText()}
+				settings[i] = core.Pair{Key: topic + peakKey, Value: rate.Scaled(r.Figure.Value, r.Figure.Divisor).ShortText()}
 			}
 		}
 	}
@@ -30,7 +31,7 @@ func WithPeakRates(settings []calc.Pair) []calc.Pair {
 const peakKey = "topic.peak"
 
 // PeakIncluded is the setting for a daily peak beside a throughput that is a [Reading.Average].
-var PeakIncluded = calc.Pair{Key: "topic.peak.included", Value: "true"}
+var PeakIncluded = core.Pair{Key: "topic.peak.included", Value: "true"}
 
 // IsAverageThroughput reports whether the reading is a throughput that includes its daily peak.
 func (r Reading) IsAverageThroughput() bool {
@@ -47,7 +48,7 @@ func (f Field) readFactor(text string) (r Reading, ok bool) {
 	if err != nil || factor.Unit.Class != figure.Times && f.Class != figure.Times || factor.Value < factor.Divisor || factor.Value > most {
 		return r, false
 	}
-	return Reading{Pair: calc.Pair{Key: peakKey, Value: factor.String() + "x"}, Figure: factor, IsFactor: true}, true //text:no
+	return Reading{Pair: core.Pair{Key: peakKey, Value: factor.String() + "x"}, Figure: factor, IsFactor: true}, true //text:no
 }
 
 // cutTopic splits TOPIC:name after the colon.
@@ -56,7 +57,7 @@ func cutTopic(key string) (topic, name string) {
 }
 
 // throughputOf returns the throughput of a topic, or the one that all topics share. It is zero if there is none.
-func throughputOf(topic string, settings []calc.Pair) (rate calc.Rate) {
+func throughputOf(topic string, settings []core.Pair) (rate units.Rate) {
 	for _, p := range settings {
 		of, name := cutTopic(p.Key)
 		if of != topic && topic != "" {
@@ -64,9 +65,9 @@ func throughputOf(topic string, settings []calc.Pair) (rate calc.Rate) {
 		}
 		if r, err := Read(name, p.Value); err == nil && r.Key == "topic.produce" {
 			if of != topic {
-				return calc.Rate{}
+				return units.Rate{}
 			}
-			rate, _ = calc.ParseRate(r.Value) // it has been checked
+			rate, _ = units.ParseRate(r.Value) // it has been checked
 		}
 	}
 	return rate

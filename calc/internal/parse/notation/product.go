@@ -3,8 +3,8 @@ package notation
 import (
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // mostDisks is the highest factor that is taken for a number of disks. A higher one converts a unit, as in 1024 x 4GB.
@@ -20,5 +20,5 @@ func Disks(text string) (count int, each string) {
 	if f.Unit.Size > 0 && size%f.Unit.Size == 0 { // its unit selects that of the answer
 		return int(f.Copies), strconv.FormatInt(size/f.Unit.Size, 10) + f.Unit.Symbol
 	}
-	return int(f.Copies), calc.Bytes(size).ShortText()
+	return int(f.Copies), units.Bytes(size).ShortText()
 }

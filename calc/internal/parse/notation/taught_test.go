@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
@@ -22,7 +22,7 @@ func TestTaughtNamesAreReadAndSuggested(t *testing.T) {
 			}
 			near := notation.Nearest(typo)
 			assert.True(t, notation.IsKey(near) || notation.NeedsReading(near), "%s suggests %q", typo, near)
-			assert.ErrorContains(t, new(calc.Input).Set(typo, "1"), near, typo)
+			assert.ErrorContains(t, new(core.Input).Set(typo, "1"), near, typo)
 		}
 	}
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // limitWords show that a name of the usage limit is no measurement.
@@ -21,7 +21,7 @@ func MayMeanToday(name, key string) bool {
 }
 
 // pointToDiskUsed rewords the problem of a size under such a name, which is likely a measurement.
-func pointToDiskUsed(problem *calc.FieldError, f Field, text string) {
+func pointToDiskUsed(problem *units.FieldError, f Field, text string) {
 	if f.Key != maxUsage && f.Key != names.Headroom || !MayMeanToday(problem.Key, maxUsage) {
 		return
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -22,7 +22,7 @@ func load(service, arguments string) *scenario.Scenario {
 	in := scenario.Input{ServiceID: service}
 	for argument := range strings.SplitSeq(arguments, "|") {
 		key, value, _ := strings.Cut(argument, "=")
-		in.Settings = append(in.Settings, calc.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 	}
 	return scenario.Load(in)
 }
@@ -37,7 +37,7 @@ func settingsOf(s *scenario.Scenario) string {
 
 // isSilent reports whether the settings were read without a message.
 func isSilent(s *scenario.Scenario) bool {
-	return len(s.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Settings, func(p calc.Pair) bool {
+	return len(s.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
 		_, err := notation.Read(p.Key, p.Value)
 		return err != nil
 	})
@@ -165,6 +165,6 @@ func TestUnreadConfigsAreSettledPerTopic(t *testing.T) {
 	var in scenario.Input
 	in.Files = []cluster.File{{Name: "topics.csv", Data: []byte("Topic,Retention,Compacted?\na,1d,yes\nb,1d,no\nc,1d,yes")}}
 	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
-	in.Settings = []calc.Pair{{Key: "a:cleanup.policy", Value: "compact"}}
+	in.Settings = []core.Pair{{Key: "a:cleanup.policy", Value: "compact"}}
 	assert.Equal(t, []string{"c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
 }

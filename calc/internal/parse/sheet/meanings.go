@@ -6,10 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Meaning is a setting with a unit, which a user can choose for a column.
@@ -18,23 +19,23 @@ type Meaning struct{ ID, Label string }
 // ignored is the ID of a column that is not read.
 const ignored = "ignore"
 
-func field(key, unit string, period calc.Millis) notation.Field {
+func field(key, unit string, period units.Millis) notation.Field {
 	last := unit[strings.LastIndexByte(unit, ' ')+1:]
 	return notation.Field{Meaning: names.Meaning{Key: key, Unit: names.Unit{Text: unit, Class: figure.Lookup(last).Class, Period: int64(period)}}}
 }
 
 //text:no
 func usualMeanings() (all []Meaning) {
-	add := func(key string, period calc.Millis, units ...string) {
+	add := func(key string, period units.Millis, units ...string) {
 		for _, unit := range units {
 			all = append(all, meaningOf(field(key, unit, period)))
 		}
 	}
 	add("", 0, "")
 	add(nameKey, 0, "")
-	add(throughputKey, calc.Second, "B", "kB", "MB", "MiB", "Mbit")
-	add(throughputKey, calc.Day, "MB", "GB", "TB")
-	for _, period := range []calc.Millis{calc.Second, calc.Minute, calc.Hour, calc.Day} {
+	add(throughputKey, units.Second, "B", "kB", "MB", "MiB", "Mbit")
+	add(throughputKey, units.Day, "MB", "GB", "TB")
+	for _, period := range []units.Millis{units.Second, units.Minute, units.Hour, units.Day} {
 		add(throughputKey, period, "records")
 	}
 	add(recordSizeKey, 0, "B", "kB", "KiB")
@@ -46,11 +47,11 @@ func usualMeanings() (all []Meaning) {
 	add("cleanup.policy", 0, "")
 	add("compression.ratio", 0, "")
 	add("topic.keys", 0, "")
-	add(peakKey, calc.Second, "MB", "records")
+	add(peakKey, units.Second, "MB", "records")
 	add(peakKey, 0, "x")
 	add("topic.peak.hours", 0, "hours")
-	add("produce.growth", 30*calc.Day, "%")
-	add("produce.growth", 365*calc.Day, "%")
+	add("produce.growth", 30*units.Day, "%")
+	add("produce.growth", 365*units.Day, "%")
 	add("local.retention.ms", 0, "days", "hours")
 	add("segment.bytes", 0, "B", "MiB")
 	return all
@@ -62,8 +63,8 @@ var shortLabels = map[string]string{
 	peakKey: "Peak", "topic.peak.hours": "Peak duration", "produce.growth": "Growth",
 }
 
-var periodLabels = map[calc.Millis]string{
-	calc.Second: "per second", calc.Minute: "per minute", calc.Hour: "per hour", calc.Day: "per day", 30 * calc.Day: "per month", 365 * calc.Day: "per year",
+var periodLabels = map[units.Millis]string{
+	units.Second: "per second", units.Minute: "per minute", units.Hour: "per hour", units.Day: "per day", 30 * units.Day: "per month", 365 * units.Day: "per year",
 }
 
 func meaningOf(f notation.Field) Meaning {
@@ -73,15 +74,15 @@ func meaningOf(f notation.Field) Meaning {
 	if f.ByKey {
 		f.Text = cmp.Or(f.Context().Unit, map[figure.Quantity]string{figure.Size: "B", figure.Duration: "ms"}[f.Quantity()]) //text:no
 	}
-	row, _, _ := calc.SettingOf(f.Key)
+	row, _, _ := core.SettingOf(f.Key)
 	m := Meaning{strings.TrimSuffix(fmt.Sprintf("%s,%s,%d", row.Key, f.Text, f.Period), ",,0"), cmp.Or(shortLabels[row.Key], row.Label)}
-	period := periodLabels[calc.Millis(f.Period)]
+	period := periodLabels[units.Millis(f.Period)]
 	switch {
 	case f.Key == throughputKey && f.Text == "records" && period != "":
 		m.Label = fmt.Sprintf("Messages %s", period)
 	case f.Class == figure.Times:
 		m.Label = "Peak factor"
-	case period != "" && (f.Text == "" || calc.Millis(f.Period) > calc.Second):
+	case period != "" && (f.Text == "" || units.Millis(f.Period) > units.Second):
 		m.Label += ", " + strings.TrimSpace(f.Text+" "+period)
 	case f.Period != 0:
 		m.Label += ", " + f.Text + "/" + figure.PeriodText(f.Period)
@@ -98,5 +99,5 @@ func fieldWithID(id string) (f notation.Field, ok bool) {
 	}
 	parts := strings.Split(id+",,0", ",")
 	period, err := strconv.ParseUint(parts[2], 10, 40)
-	return field(parts[0], parts[1], calc.Millis(period)), err == nil && (parts[0] == nameKey || isOfTopic(parts[0]))
+	return field(parts[0], parts[1], units.Millis(period)), err == nil && (parts[0] == nameKey || isOfTopic(parts[0]))
 }

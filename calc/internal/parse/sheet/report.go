@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Corrections are a user's changes to the way in which a table is read.
@@ -42,7 +43,7 @@ type Row struct {
 	Problem  string // a clause about the whole row
 	Cells    []Cell // one per column
 	Name     string
-	Settings []calc.Pair // in plain notation; a cell with a problem keeps its text
+	Settings []core.Pair // in plain notation; a cell with a problem keeps its text
 }
 
 // Cell is a cell of a [Row].
@@ -55,7 +56,7 @@ type Cell struct {
 // Report reads any table, even one whose header is not understood. Its only errors are a text that is no table, and a limit.
 func Report(data []byte, corrections Corrections) (*Table, error) {
 	if len(data) > kafkaconf.MaxSize {
-		return nil, fmt.Errorf("the table is larger than %s; keep only the relevant topics", calc.Bytes(kafkaconf.MaxSize))
+		return nil, fmt.Errorf("the table is larger than %s; keep only the relevant topics", units.Bytes(kafkaconf.MaxSize))
 	}
 	text, err := kafkaconf.Normalize(data)
 	if err != nil {

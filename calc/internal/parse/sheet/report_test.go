@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
@@ -36,7 +36,7 @@ func TestReportTakesCorrections(t *testing.T) {
 	assert.Equal(t, []string{"Name", "Ignore", "Messages per second", "Message size, kB", "Partitions", ""}, labels(table))
 	assert.Equal(t, []string{"retention.ms", "replication.factor"}, table.Missing)
 	assert.Equal(t, "is a range; use 12 for its lower end, or 24 for its upper end", table.Rows[1].Cells[4].Problem)
-	assert.Contains(t, table.Rows[1].Settings, calc.Pair{Key: "partitions", Value: "12-24"})
+	assert.Contains(t, table.Rows[1].Settings, core.Pair{Key: "partitions", Value: "12-24"})
 	assert.False(t, table.Rows[2].Used)
 
 	table = report(t, text, Corrections{

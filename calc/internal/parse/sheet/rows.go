@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
@@ -79,14 +79,14 @@ func (t *table) classify(r row) reading {
 	read := reading{row: r, effect: kafkaconf.Harmless}
 	name := t.nameIn(r)
 	written, remark := figure.CutRemark(figure.TrimMarkup(tabular.CellAt(r.cells, t.name)))
-	isComment := r.text[0] == '#' && (calc.CheckTopicName(name) != nil || !t.hasValues(r)) && !slices.ContainsFunc(r.cells[1:], isFigure)
+	isComment := r.text[0] == '#' && (core.CheckTopicName(name) != nil || !t.hasValues(r)) && !slices.ContainsFunc(r.cells[1:], isFigure)
 	switch {
 	case r.isTotal:
 		read.note, read.warn = "sum of the rows", r.label != saysTotal
 		if averageLabel.MatchString(name) {
 			read.note = "average of the rows"
 		}
-	case isComment, t.delimiter == '|' && len(r.cells) == 1, !t.hasValues(r) && calc.CheckTopicName(name) != nil && !slices.ContainsFunc(r.cells[1:], isFigure):
+	case isComment, t.delimiter == '|' && len(r.cells) == 1, !t.hasValues(r) && core.CheckTopicName(name) != nil && !slices.ContainsFunc(r.cells[1:], isFigure):
 		read.note = "no topic or value"
 	case !t.hasValues(r) && name == "":
 		read.note, read.warn = "no topic or value", true
@@ -125,12 +125,12 @@ func (t *table) nameIn(r row) string {
 // readName finds the topic of a row. A plan may name it in several words.
 func (rr *rowReader) readName(t *table, read *reading) {
 	name := strings.Join(strings.Fields(strings.TrimLeft(t.nameIn(read.row), "#")), "-")
-	var problem *calc.FieldError
-	switch err := calc.CheckTopicName(name); {
+	var problem *units.FieldError
+	switch err := core.CheckTopicName(name); {
 	case name == "":
 		problem = units.Invalid("", "the cell is empty").WithHint("enter a topic name, or remove the row")
 	case err != nil:
-		problem = calc.Problems(err)[0].At("", name)
+		problem = core.Problems(err)[0].At("", name)
 	case rr.rowOf[name] > 0:
 		problem = units.Invalid(name, fmt.Sprintf("is also in row %d", rr.rowOf[name])).WithHint("keep one row per topic")
 	}
@@ -175,18 +175,18 @@ const bestCompression = 10
 // compareWithRecords finds a rate of records that a throughput in bytes replaces, although the records need far more.
 func (t *table) compareWithRecords(read *reading) {
 	at := slices.IndexFunc(read.values, func(v value) bool { return v.setting == throughputKey && !v.records && v.problem == nil })
-	size, err := calc.ParseBytes(read.stored(recordSizeKey))
+	size, err := units.ParseBytes(read.stored(recordSizeKey))
 	if at < 0 || err != nil || read.stored("compression.ratio") != "" {
 		return
 	}
 	used := read.values[at]
-	bytes, _ := calc.ParseRate(used.stored)
+	bytes, _ := units.ParseRate(used.stored)
 	for i, c := range t.columns {
 		v, ok := t.cellAt(read.row, i)
 		if !ok || !v.records || v.Key != used.Key || v.problem != nil || c.peak || c.derived {
 			continue
 		}
-		if records, _ := calc.ParseRate(v.stored); records.Scaled(int64(size), bestCompression).Counting(false).Above(bytes) {
+		if records, _ := units.ParseRate(v.stored); records.Scaled(int64(size), bestCompression).Counting(false).Above(bytes) {
 			v.problem = units.Invalid("", fmt.Sprintf("these messages need far more than the throughput in the column %q", t.columns[used.column].header)).
 				WithHint("correct or remove one of them")
 			read.problems = append(read.problems, value{v, i})
@@ -222,7 +222,7 @@ func (read *reading) growsWithPartitions() bool {
 
 // resolvePeak multiplies a peak such as 3x by the row's throughput. Without one, it stays a factor, which a plan may complete.
 func (read *reading) resolvePeak(peak *value) {
-	settings := []calc.Pair{peak.Pair}
+	settings := []core.Pair{peak.Pair}
 	for _, v := range read.values {
 		if v.Key == throughputKey {
 			settings = append(settings, v.Pair)
@@ -267,4 +267,4 @@ var essentials = []struct {
 }
 
 // clause returns the problem of a cell and its fix.
-func clause(e *calc.FieldError) string { return strings.TrimSuffix(e.Problem+"; "+e.WayOut(), "; ") }
+func clause(e *units.FieldError) string { return strings.TrimSuffix(e.Problem+"; "+e.WayOut(), "; ") }

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Format is the name of the format.
@@ -135,7 +135,7 @@ func (t *table) checkLimits(text string) error {
 		mayBeWide := strings.Count(line, string(t.delimiter)) >= maxColumns
 		if r.number > t.headerRow && (len(r.text) > maxRowBytes || mayBeWide && len(splitter.Split(line)) > maxColumns) {
 			return fmt.Errorf("row %d has more than %d cells or %s; remove the columns that are not settings",
-				r.number, maxColumns, calc.Bytes(maxRowBytes))
+				r.number, maxColumns, units.Bytes(maxRowBytes))
 		}
 	}
 	return nil

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file draws log directories by their number of replicas. One replica has the height of one byte.
@@ -111,7 +111,7 @@ func countedBroker(r *cluster.Result, id int32, fills map[string]string) (bars [
 func countedDisk(counts []cluster.TopicCount, fills map[string]string) (bar disk) {
 	var internal, old, added []block
 	for _, c := range counts {
-		b := block{fill: cmp.Or(fills[c.Topic], otherTopics), bytes: calc.Bytes(c.Replicas), label: []string{clip(c.Topic)}}
+		b := block{fill: cmp.Or(fills[c.Topic], otherTopics), bytes: units.Bytes(c.Replicas), label: []string{clip(c.Topic)}}
 		bar.size += b.bytes
 		switch {
 		case c.Topic == "":

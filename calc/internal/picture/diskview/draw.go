@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Lengths in percent of the plot's height.
@@ -26,9 +26,9 @@ const manyDisks = 30
 type drawing struct {
 	strings.Builder
 	*Picture
-	top   calc.Bytes // the size at the top of the viewport
-	lefts []float64  // of each disk
-	width float64    // of every disk
+	top   units.Bytes // the size at the top of the viewport
+	lefts []float64   // of each disk
+	width float64     // of every disk
 }
 
 // HTML returns the picture as an element of the page, with labels for three ranges of widths. web/style.css sets its size, and
@@ -65,7 +65,7 @@ func (p *Picture) HTML() string {
 func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg string, used float64) {
 	const tagHeight = 18
 	axisWidth := 62.0
-	var top, overflow calc.Bytes
+	var top, overflow units.Bytes
 	rows := 0
 	for _, other := range all {
 		if other.counted != p.counted {
@@ -95,7 +95,7 @@ func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg strin
 }
 
 // layOut gives all disks one width, with wider gaps between brokers and between racks.
-func (p *Picture) layOut(top calc.Bytes) *drawing {
+func (p *Picture) layOut(top units.Bytes) *drawing {
 	const widest = 45
 	d := &drawing{Picture: p, top: top}
 	pitch := 100 / float64(len(p.disks))
@@ -137,7 +137,7 @@ func (d *drawing) add(format string, args ...any) {
 }
 
 // y returns the distance of a size from the top.
-func (d *drawing) y(b calc.Bytes) float64 { return 100 - min(percent(b, d.top), highest) }
+func (d *drawing) y(b units.Bytes) float64 { return 100 - min(percent(b, d.top), highest) }
 
 // shapes draws everything that does not depend on the size of the viewport.
 func (d *drawing) shapes() {
@@ -152,7 +152,7 @@ func (d *drawing) shapes() {
 		return
 	}
 	for _, g := range d.groups(func(a, b *disk) bool { return a.size == b.size }) {
-		limit := calc.Bytes(float64(g.size) * percent(d.limit, d.Capacity) / 100)
+		limit := units.Bytes(float64(g.size) * percent(d.limit, d.Capacity) / 100)
 		d.add("<line class='usage-limit' x1='%.2f%%' x2='%.2f%%' y1='%.2f%%' y2='%.2[3]f%%'></line>", g.left, g.right, d.y(limit))
 	}
 }
@@ -176,9 +176,9 @@ func (d *drawing) disk(i int) {
 		return
 	}
 	d.box("disk-space", 0, disk.size)
-	var used calc.Bytes
+	var used units.Bytes
 	for _, b := range disk.blocks {
-		stripes := calc.Bytes(max(b.replicas, 1))
+		stripes := units.Bytes(max(b.replicas, 1))
 		if dense || percent(b.bytes/stripes, d.top) < thinnest {
 			stripes = 1
 		}
@@ -199,7 +199,7 @@ func (d *drawing) disk(i int) {
 	}
 }
 
-func (d *drawing) box(class string, from, to calc.Bytes) {
+func (d *drawing) box(class string, from, to units.Bytes) {
 	if height := d.y(from) - d.y(to); height >= .01 {
 		d.add("<rect class='%s' width='100%%' y='%.2f%%' height='%.2f%%'></rect>", class, d.y(to), height)
 	}

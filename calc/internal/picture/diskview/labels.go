@@ -5,10 +5,10 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // rowHeight is the height of a row of labels below the disks, in pixels.
@@ -134,7 +134,7 @@ func (d *drawing) tags(disks []group, width float64) {
 //text:no
 func (d *drawing) blockLabels(g group, width, height float64) {
 	const lowest, margin = 12, 8 // pixels
-	label := func(fill string, from, to calc.Bytes, forms ...string) {
+	label := func(fill string, from, to units.Bytes, forms ...string) {
 		if from < d.limit && d.limit < to && (d.y(from)-d.y(d.limit))*height/100 >= lowest {
 			to = d.limit // its line would cross the label
 		}
@@ -142,7 +142,7 @@ func (d *drawing) blockLabels(g group, width, height float64) {
 			d.text("block-label on-"+fill, g.centre(), (d.y(from)+d.y(to))/2, 4, svgtext.Fit(d.width*width/100-margin, forms...))
 		}
 	}
-	var used calc.Bytes
+	var used units.Bytes
 	for _, b := range g.blocks {
 		label(b.fill, used, min(used+b.bytes, g.room), b.label...)
 		used += b.bytes

@@ -8,29 +8,30 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Picture is the disks in one case, such as a lost broker.
 type Picture struct {
 	Sentence report.Words // says what it shows
 	Legend   []chart.LegendItem
-	Omitted  string     // says which disks are not drawn, if any
-	Capacity calc.Bytes // of the largest disk
-	Alarm    answer.Bar // a card marks its note, such as the date of a full disk
+	Omitted  string      // says which disks are not drawn, if any
+	Capacity units.Bytes // of the largest disk
+	Alarm    answer.Bar  // a card marks its note, such as the date of a full disk
 
 	capacityLabel string
-	limit         calc.Bytes // of the largest disk; 0 if there is none
-	disks         []disk     // from left to right
-	counted       bool       // the heights are numbers of replicas
-	typical       []disk     // of one broker, if all have the same counts
+	limit         units.Bytes // of the largest disk; 0 if there is none
+	disks         []disk      // from left to right
+	counted       bool        // the heights are numbers of replicas
+	typical       []disk      // of one broker, if all have the same counts
 }
 
 // disk is one bar.
@@ -40,22 +41,22 @@ type disk struct {
 	title, tag    string   // the tooltip, and the label above the bar
 	level         string   // the class of the tag
 	fullest, lost bool
-	size          calc.Bytes
-	room          calc.Bytes // where the blocks stop fitting
-	added         calc.Bytes // the part at the top that is new
-	excess        string     // labels what does not fit
-	blocks        []block    // from the bottom up
+	size          units.Bytes
+	room          units.Bytes // where the blocks stop fitting
+	added         units.Bytes // the part at the top that is new
+	excess        string      // labels what does not fit
+	blocks        []block     // from the bottom up
 }
 
 // block is some replicas on a disk.
 type block struct {
 	fill     string
 	replicas int
-	bytes    calc.Bytes
+	bytes    units.Bytes
 	label    []string // its forms, longest first
 }
 
-func (d *disk) used() (sum calc.Bytes) {
+func (d *disk) used() (sum units.Bytes) {
 	for _, b := range d.blocks {
 		sum += b.bytes
 	}
@@ -73,7 +74,7 @@ const (
 )
 
 // fillsOf returns the class of each topic. The five largest have a colour.
-func fillsOf[T any](topics []T, size func(T) calc.Bytes) []string {
+func fillsOf[T any](topics []T, size func(T) units.Bytes) []string {
 	const colours = 5
 	fills, order := make([]string, len(topics)), make([]int, len(topics))
 	for i := range topics {
@@ -115,10 +116,10 @@ func (p *Picture) explain(present bool, fill, label string) {
 }
 
 // percent returns a size in percent of another.
-func percent(part, whole calc.Bytes) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
+func percent(part, whole units.Bytes) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
 
 // clip shortens a name from the input.
-func clip(name string) string { return calc.Printable(textfmt.Clip(name, 40)) }
+func clip(name string) string { return core.Printable(textfmt.Clip(name, 40)) }
 
 // sentence formats text in which *stars* mark the figures.
 func sentence(text string, args ...any) report.Words {

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -15,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Plan draws the cases of a plan.
@@ -25,8 +25,8 @@ type Plan struct {
 }
 
 // OfPlan assigns the colours, which all cases share.
-func OfPlan(plan *answer.Plan, units answer.Units) *Plan {
-	return &Plan{plan, fillsOf(plan.Topics, func(t answer.PlanTopic) calc.Bytes { return t.Bytes }), units}
+func OfPlan(plan *answer.Plan, sizeUnits answer.Units) *Plan {
+	return &Plan{plan, fillsOf(plan.Topics, func(t answer.PlanTopic) units.Bytes { return t.Bytes }), sizeUnits}
 }
 
 // Picture returns the picture of a case, or nil if the case does not apply.
@@ -67,12 +67,12 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 	return picture
 }
 
-func (p *Plan) limitOf(d answer.PlanDisk) calc.Bytes {
+func (p *Plan) limitOf(d answer.PlanDisk) units.Bytes {
 	return brief.Limit(10 * p.MaxUsagePermille).Of(d.Size)
 }
 
 // disk returns the bar of a disk. Without a size, it has the given capacity.
-func (p *Plan) disk(d answer.PlanDisk, capacity calc.Bytes) disk {
+func (p *Plan) disk(d answer.PlanDisk, capacity units.Bytes) disk {
 	blocks := []block{{fill: otherFiles, bytes: d.Other}}
 	for _, part := range d.Parts {
 		b := block{fill: p.Fills[part.Topic], replicas: part.Replicas, bytes: part.Bytes}
@@ -194,7 +194,7 @@ func (p *Plan) addLegend(picture *Picture, c answer.PlanCase) {
 	}
 	fullest := c.Disks[c.Fullest]
 	if replicas, _ := replicasOn(fullest); replicas > 1 {
-		average := (fullest.Peak - fullest.Other) / calc.Bytes(replicas)
+		average := (fullest.Peak - fullest.Other) / units.Bytes(replicas)
 		picture.explain(len(p.Topics) == 1, p.Fills[0], fmt.Sprintf("One replica, %s on average", p.units.Size(average)))
 	}
 	picture.explain(slices.Contains(p.Fills, otherTopics), otherTopics, "Other topics")

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Reservation draws what a service reserves beside what the topics use.
@@ -18,14 +18,14 @@ type Reservation struct {
 }
 
 // Measure selects one size of a topic.
-type Measure func(answer.ReservedTopic) calc.Bytes
+type Measure func(answer.ReservedTopic) units.Bytes
 
 // Reserved is the [Measure] of the reservation.
-func Reserved(t answer.ReservedTopic) calc.Bytes { return t.Reserved }
+func Reserved(t answer.ReservedTopic) units.Bytes { return t.Reserved }
 
 // Used returns the measure of the peak usage, in normal operation or with doubled throughput.
 func Used(kind sizing.Kind) Measure {
-	return func(t answer.ReservedTopic) calc.Bytes {
+	return func(t answer.ReservedTopic) units.Bytes {
 		if kind == sizing.TrafficDoubled {
 			return t.Doubled
 		}
@@ -39,7 +39,7 @@ func OfReservation(r *answer.Reservation, units answer.Units) *Reservation {
 }
 
 // Total returns the sum over all topics, or 0 if it is unknown for one.
-func (r *Reservation) Total(of Measure) (sum calc.Bytes) {
+func (r *Reservation) Total(of Measure) (sum units.Bytes) {
 	for _, t := range r.Topics {
 		if of(t) == 0 {
 			return 0
@@ -91,7 +91,7 @@ func (r *Reservation) Picture(kind sizing.Kind) *Picture {
 }
 
 // bar stacks the topics. If it is striped, each stripe is a partition.
-func (r *Reservation) bar(name string, of Measure, capacity calc.Bytes, striped bool) disk {
+func (r *Reservation) bar(name string, of Measure, capacity units.Bytes, striped bool) disk {
 	var blocks []block
 	for i, t := range r.Topics {
 		size := r.units.Size(of(t))

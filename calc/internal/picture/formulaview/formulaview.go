@@ -6,11 +6,11 @@ import (
 	"html"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Formula is the reservation of a topic.
@@ -23,7 +23,7 @@ type Formula struct {
 // term is one part of the bar.
 type term struct {
 	fill, name, size string
-	bytes            calc.Bytes
+	bytes            units.Bytes
 }
 
 func (f *Formula) terms() []term {
@@ -39,10 +39,10 @@ func (f *Formula) terms() []term {
 	}
 }
 
-func (f *Formula) setting(size calc.Bytes) string { return format.Disk(f.Units, size) }
+func (f *Formula) setting(size units.Bytes) string { return format.Disk(f.Units, size) }
 
 // Each returns the reservation of one partition.
-func (f *Formula) Each() (sum calc.Bytes) {
+func (f *Formula) Each() (sum units.Bytes) {
 	for _, t := range f.terms() {
 		sum += t.bytes
 	}
@@ -52,7 +52,7 @@ func (f *Formula) Each() (sum calc.Bytes) {
 const line = 18 // the height of a label
 
 // Drawing returns the drawing of a card. A partition that reserves largest has its whole width.
-func (f *Formula) Drawing(largest calc.Bytes) func(width, height float64) (svg string, used float64) {
+func (f *Formula) Drawing(largest units.Bytes) func(width, height float64) (svg string, used float64) {
 	return func(width, height float64) (string, float64) {
 		d := &drawing{Formula: f}
 		width *= float64(f.Each()) / float64(max(largest, 1))

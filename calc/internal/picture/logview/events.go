@@ -4,39 +4,41 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Event is a moment at which the row or its sentence changes.
 type Event struct {
-	At    calc.Millis // or [calc.Never]
+	At    units.Millis // or [units.Never]
 	What  string
 	Harms bool
 }
 
 // localEvents describes the events that are stops in a log that is not tiered.
-var localEvents = map[calc.EventKind]string{
-	calc.Roll: "The active segment rolls", calc.Replace: "The active segment rolls", calc.Delete: "Retention deletes a segment",
-	calc.Remove: "Disk space is freed", calc.Cleaned: "The cleaner rewrites the log", calc.Stop: "The broker stops",
-	calc.Start: "The broker starts", calc.TopicGone: "The topic is deleted", calc.DirGone: "Disk space is freed",
+var localEvents = map[sim.EventKind]string{
+	sim.Roll: "The active segment rolls", sim.Replace: "The active segment rolls", sim.Delete: "Retention deletes a segment",
+	sim.Remove: "Disk space is freed", sim.Cleaned: "The cleaner rewrites the log", sim.Stop: "The broker stops",
+	sim.Start: "The broker starts", sim.TopicGone: "The topic is deleted", sim.DirGone: "Disk space is freed",
 }
 
 // upcoming is the first event of a kind after a time.
 type upcoming struct {
-	after calc.Millis
-	kind  calc.EventKind
-	calc.Event
+	after units.Millis
+	kind  sim.EventKind
+	sim.Event
 }
 
 // nextEvent returns the first event of a kind after the time of a simulation. The kind 0 stands for all [localEvents].
-func (l *Log) nextEvent(sim *calc.Simulation, at calc.Millis, kind calc.EventKind) calc.Event {
+func (l *Log) nextEvent(simulation *sim.Simulation, at units.Millis, kind sim.EventKind) sim.Event {
 	if u := &l.event; u.kind == kind && u.after <= at && at < u.At {
 		return u.Event
 	}
-	e := l.advance(sim.Clone(), func(e calc.Event) bool {
+	e := l.advance(simulation.Clone(), func(e sim.Event) bool {
 		return e.At > at && (e.Kind == kind || kind == 0 && localEvents[e.Kind] != "")
 	})
 	if l.alive() {
@@ -67,7 +69,7 @@ func (r *Row) Next() Event {
 		e := l.nextEvent(l.seek(r.At), r.At, 0)
 		candidates = append([]Event{{At: e.At, What: localEvents[e.Kind]}}, candidates...)
 	}
-	next := Event{At: calc.Never}
+	next := Event{At: units.Never}
 	for _, e := range append(candidates, l.stops...) {
 		if r.At < e.At && e.At < next.At && e.At <= l.answer.Timeline.Until() {
 			next = e
@@ -78,7 +80,7 @@ func (r *Row) Next() Event {
 
 // Coming describes an event that follows the row.
 func (r *Row) Coming(e Event) report.Words {
-	if e.At == calc.Never {
+	if e.At == units.Never {
 		return svgtext.Marked("No more events in the simulated time")
 	}
 	return svgtext.Marked(fmt.Sprintf("%s in *%s*", e.What, r.in(e.At)))
@@ -106,7 +108,7 @@ func (l *Log) remoteEvents() (all []Event) {
 }
 
 // Step returns the time of the n-th event after at, or before it if n is negative. It stops at the ends of the simulation.
-func (l *Log) Step(at calc.Millis, n int) calc.Millis {
+func (l *Log) Step(at units.Millis, n int) units.Millis {
 	for ; n > 0; n-- {
 		at = min(l.Row(at).Next().At, l.answer.Timeline.Until())
 	}
@@ -117,8 +119,8 @@ func (l *Log) Step(at calc.Millis, n int) calc.Millis {
 }
 
 // previous returns the time of the last event before at, or 0.
-func (l *Log) previous(at calc.Millis) (last calc.Millis) {
-	for back := calc.Second; last == 0 && back/4 < at && l.alive(); back *= 4 {
+func (l *Log) previous(at units.Millis) (last units.Millis) {
+	for back := units.Second; last == 0 && back/4 < at && l.alive(); back *= 4 {
 		for next := l.Row(at - back).Next().At; next < at && l.alive(); next = l.Row(next).Next().At {
 			last = next
 		}
@@ -127,20 +129,20 @@ func (l *Log) previous(at calc.Millis) (last calc.Millis) {
 }
 
 // Span returns how much of the simulation is worth showing. With constant traffic, the rest repeats it.
-func (l *Log) Span() calc.Millis {
+func (l *Log) Span() units.Millis {
 	t, s := l.answer.Timeline, l.answer.Scenario
 	counts, until := t.Counts(), t.Until()
 	band, steady := t.Band()
 	span := until
 	switch {
-	case l.source.Stored && !s.HorizonGiven() && !s.Input().IsSet("steps") && counts.Cleanings == 0 && counts.FirstDeletion != calc.Never:
+	case l.source.Stored && !s.HorizonGiven() && !s.Input().IsSet("steps") && counts.Cleanings == 0 && counts.FirstDeletion != units.Never:
 		now := l.source.Now
 		span = now + max(2*(counts.FirstDeletion-now), min(l.timeFor(l.peak()), until), 2*s.Broker().RetentionCheckInterval)
 	case s.HorizonGiven() || !l.isEven() || l.Tiered() || len(s.Steps()) > 0 || present.Age(s.Input()) > 0:
-	case counts.FirstDeletion != calc.Never:
+	case counts.FirstDeletion != units.Never:
 		span = 2 * (counts.FirstDeletion + max(s.Log().FileDeleteDelayMs, s.Broker().RetentionCheckInterval))
 	case counts.Cleanings > 0 && steady:
-		span = band.Since + 3*until/calc.Millis(counts.Cleanings)
+		span = band.Since + 3*until/units.Millis(counts.Cleanings)
 	}
 	if !l.canReplay(span) {
 		span = max(span, until/16) // the envelope of the whole run must have enough points in it
@@ -149,16 +151,16 @@ func (l *Log) Span() calc.Millis {
 }
 
 // Opening returns now, or else a moment that shows why data stays.
-func (l *Log) Opening() calc.Millis {
+func (l *Log) Opening() units.Millis {
 	if l.source.Stored {
 		return l.source.Now
 	}
-	return l.opening.get(l, true, func() calc.Millis {
+	return l.opening.get(l, true, func() units.Millis {
 		if worst, ok := l.worstRestart(); ok {
 			return worst
 		}
 		at := min(l.findOpening(), l.Span())
-		for _, unit := range []calc.Millis{calc.Hour, calc.Minute, calc.Second} {
+		for _, unit := range []units.Millis{units.Hour, units.Minute, units.Second} {
 			if 20*unit <= min(at, l.segmentTime()) {
 				return at / unit * unit
 			}
@@ -168,16 +170,16 @@ func (l *Log) Opening() calc.Millis {
 }
 
 // worstRestart returns the time for which the metadata check states its loss, unless the input names another moment.
-func (l *Log) worstRestart() (at calc.Millis, ok bool) {
+func (l *Log) worstRestart() (at units.Millis, ok bool) {
 	danger := l.danger()
 	if len(danger.Windows) == 0 || danger.Chosen() || present.Age(l.answer.Scenario.Input()) > 0 {
 		return 0, false
 	}
 	at = l.Metadata.Restart.At
-	return at, at <= l.Span() && slices.ContainsFunc(danger.Windows, func(w calc.Window) bool { return w.Lost <= at && at < w.Deleted })
+	return at, at <= l.Span() && slices.ContainsFunc(danger.Windows, func(w core.Window) bool { return w.Lost <= at && at < w.Deleted })
 }
 
-func (l *Log) findOpening() calc.Millis {
+func (l *Log) findOpening() units.Millis {
 	s := l.answer.Scenario
 	counts := l.answer.Timeline.Counts()
 	span := l.Span()
@@ -197,13 +199,13 @@ func (l *Log) findOpening() calc.Millis {
 	case l.Tiered():
 		return span / 4 * 3
 
-	case counts.FirstDeletion == calc.Never && counts.Cleanings > 0:
+	case counts.FirstDeletion == units.Never && counts.Cleanings > 0:
 		next := l.Row(span / 3 * 2).Wait.Until
 		if last := l.seek(span / 3 * 2).LastCleaning().At; last < next && next <= span {
 			return last + (next-last)/4*3
 		}
 		fallthrough
-	case counts.FirstDeletion == calc.Never:
+	case counts.FirstDeletion == units.Never:
 		return span / 3 * 2
 	}
 	// Shortly before the first deletion, unless records expire while their segment is still active.
@@ -219,19 +221,19 @@ func (l *Log) findOpening() calc.Millis {
 }
 
 // segmentTime returns how long a segment is active on average.
-func (l *Log) segmentTime() calc.Millis {
+func (l *Log) segmentTime() units.Millis {
 	t := l.answer.Timeline
 	if config := l.answer.Scenario.Log(); l.source.Stored { // the rolls of its past took no time
 		return max(min(l.timeFor(config.SegmentBytes), config.MaxSegmentMs()), 1)
 	}
 	if rolls := t.Counts().Rolls; rolls > 0 {
-		return max(min(t.Until()/calc.Millis(rolls), new(l.answer.Scenario.Log()).MaxSegmentMs()), 1)
+		return max(min(t.Until()/units.Millis(rolls), new(l.answer.Scenario.Log()).MaxSegmentMs()), 1)
 	}
 	return max(t.Until(), 1)
 }
 
 // Pace returns how much simulated time to play per second after a row, up to the next event.
-func (r *Row) Pace() calc.Millis {
+func (r *Row) Pace() units.Millis {
 	const secondsPerSegment, secondsInAll, secondsPerWait, fewSegments = 6, 30, 2, 40
 	l := r.log
 	pace := max(l.segmentTime()/secondsPerSegment, (l.Span()-l.source.Now)/secondsInAll)

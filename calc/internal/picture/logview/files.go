@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // lane draws the retention window and the files on it. The window extends below them.
@@ -40,8 +40,8 @@ func (d *drawing) unstacked(files []File) (shown []File) {
 			shown = append(shown, f)
 			continue
 		}
-		each := f.Bytes / calc.Bytes(f.Count)
-		for i := calc.Bytes(f.Count) - 1; i >= 0; i-- {
+		each := f.Bytes / units.Bytes(f.Count)
+		for i := units.Bytes(f.Count) - 1; i >= 0; i-- {
 			shown = append(shown, File{State: f.State, Base: f.Base, Count: 1, Bytes: each, Near: f.Near + i*each})
 		}
 	}

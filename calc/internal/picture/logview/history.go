@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // History is the chart of a stage's sizes over time. Its x positions are percentages, so it has any width.
@@ -19,22 +20,22 @@ type History struct {
 	Marks string // SVG elements for the track of the cursor, which is 32 pixels high
 
 	window report.Window
-	top    calc.Bytes
-	change calc.Millis // 0 unless it is marked
+	top    units.Bytes
+	change units.Millis // 0 unless it is marked
 }
 
 // plotHeight is the height of the history without its time axis.
 const plotHeight = 128
 
 type point struct {
-	at    calc.Millis
-	bytes calc.Bytes
+	at    units.Millis
+	bytes units.Bytes
 }
 
 func byBytes(a, b point) int { return cmp.Compare(a.bytes, b.bytes) }
 
 // canReplay reports whether a span of the simulation has few enough events to draw each of them.
-func (l *Log) canReplay(span calc.Millis) bool {
+func (l *Log) canReplay(span units.Millis) bool {
 	const mostEvents = 2000
 	t := l.answer.Timeline
 	return float64(t.Counts().Events)*float64(span)/float64(max(t.Until(), 1)) <= mostEvents
@@ -44,20 +45,20 @@ func (l *Log) canReplay(span calc.Millis) bool {
 func (l *Log) usageCurve(w report.Window) (curve []point, events []Event) {
 	const mostSteps = 6000
 	t := l.answer.Timeline
-	sim, span := l.seek(w.From).Clone(), w.To
-	curve = []point{{w.From, sim.Usage().Allocated}}
+	simulation, span := l.seek(w.From).Clone(), w.To
+	curve = []point{{w.From, simulation.Usage().Allocated}}
 	for steps := 0; l.canReplay(w.To-w.From) && steps < mostSteps; steps++ {
-		if next, more := sim.Next(); !more || next > span {
-			return append(curve, point{min(span, t.Until()), sim.Usage().Allocated}), events
+		if next, more := simulation.Next(); !more || next > span {
+			return append(curve, point{min(span, t.Until()), simulation.Usage().Allocated}), events
 		}
-		for _, e := range sim.StepBefore(span+1, false) {
+		for _, e := range simulation.StepBefore(span+1, false) {
 			if localEvents[e.Kind] != "" {
 				events = append(events, Event{At: e.At})
 			}
 		}
 		before := curve[len(curve)-1].bytes
-		now := point{sim.Now(), sim.Usage().Allocated}
-		if now.bytes < before || sim.Turn() == calc.CleaningTurn {
+		now := point{simulation.Now(), simulation.Usage().Allocated}
+		if now.bytes < before || simulation.Turn() == sim.CleaningTurn {
 			curve = append(curve, point{now.at, before})
 		}
 		curve = append(curve, now)
@@ -77,22 +78,22 @@ func (l *Log) remoteCurves() (total, unlisted, orphaned []point) {
 		return c[0], c[1], c[2]
 	}
 	buckets, danger := l.answer.Timeline.Envelope(), l.danger()
-	changes := make([][3]calc.Bytes, len(buckets)+1) // of the three curves, in each bucket
-	change := func(curve int, at calc.Millis, by calc.Bytes) {
-		i, _ := slices.BinarySearchFunc(buckets, at, func(b calc.Bucket, at calc.Millis) int { return cmp.Compare(b.To, at) })
+	changes := make([][3]units.Bytes, len(buckets)+1) // of the three curves, in each bucket
+	change := func(curve int, at units.Millis, by units.Bytes) {
+		i, _ := slices.BinarySearchFunc(buckets, at, func(b sim.Bucket, at units.Millis) int { return cmp.Compare(b.To, at) })
 		changes[i][curve] += by
 	}
 	for i := range danger.Windows {
 		w := &danger.Windows[i]
 		change(1, w.Lost, w.Log)
-		if isOrphaned(&danger, w, calc.Never-1) {
+		if isOrphaned(&danger, w, units.Never-1) {
 			change(0, w.Deleted, w.Log) // it stays, although the simulation deletes it
 			change(2, danger.Restart, w.Log)
 		} else {
 			change(1, w.Deleted, -w.Log)
 		}
 	}
-	var sums [3]calc.Bytes
+	var sums [3]units.Bytes
 
 	l.curves = [3][]point{{{}}, {{}}, {{}}}
 	for i, bucket := range buckets {
@@ -115,7 +116,7 @@ func (s *Stage) History(w report.Window) *History {
 	h := &History{window: w, Title: "Disk usage per partition"}
 	var plot, labels canvas
 	type level struct {
-		bytes        calc.Bytes
+		bytes        units.Bytes
 		class, label string
 	}
 	var levels []level
@@ -163,7 +164,7 @@ func (s *Stage) History(w report.Window) *History {
 	peak := highest(today, layers[0])
 	levels = append([]level{{label: "0"}, {bytes: peak}}, levels...)
 	limit, name := today.Reserved(), "Reserved"
-	if _, size := today.answer.Scenario.Log().LocalRetention(); limit == 0 && !today.Tiered() && today.answer.Timeline.Counts().DeletionsBy.Of(calc.BySize) > 0 {
+	if _, size := today.answer.Scenario.Log().LocalRetention(); limit == 0 && !today.Tiered() && today.answer.Timeline.Counts().DeletionsBy.Of(sim.BySize) > 0 {
 		limit, name = size, "retention.bytes"
 	}
 	if limit > 0 {
@@ -223,15 +224,15 @@ func (h *History) timeAxis(plot *canvas, source *present.Log) {
 			label = "now" //text:yes
 		case at == 0:
 			label = "0"
-		case from > 0 && step < calc.Hour:
-			label = report.Clock(at, min(step, calc.Minute))
+		case from > 0 && step < units.Hour:
+			label = report.Clock(at, min(step, units.Minute))
 		}
 		plot.textAt("quiet-text."+[]string{"", "wide"}[i%2], share(h.x(source.Now+at)), plotHeight+17, middle, label)
 	}
 }
 
 // highest returns the top of a curve. If the log's peak is only a little higher and later, it returns that.
-func highest(l *Log, curve []point) calc.Bytes {
+func highest(l *Log, curve []point) units.Bytes {
 	top := slices.MaxFunc(curve, byBytes).bytes
 	if !l.Tiered() && l.peak()-top < top/10 {
 		return l.peak()
@@ -239,11 +240,11 @@ func highest(l *Log, curve []point) calc.Bytes {
 	return top
 }
 
-func (h *History) x(at calc.Millis) float64 {
+func (h *History) x(at units.Millis) float64 {
 	return clamp(float64(at-h.window.From)/float64(max(h.window.To-h.window.From, 1)), 0, 1)
 }
 
-func (h *History) y(b calc.Bytes) float64 {
+func (h *History) y(b units.Bytes) float64 {
 	return plotHeight - min(float64(b)/float64(h.top), 1)*(plotHeight-6)
 }
 

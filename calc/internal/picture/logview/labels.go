@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file draws what is around the files: braces, the arrow, empty space and the axis.
@@ -101,7 +101,7 @@ func (d *drawing) arrow(top, height float64) {
 	target := pin
 	var forms []string
 	switch {
-	case w.Reason == Writing && w.Step != calc.Never:
+	case w.Reason == Writing && w.Step != units.Never:
 		pin = d.x(w.Oldest.Far())
 		target = clamp(d.x(min(w.Oldest.Far()+d.log.written(w.Step-d.At), d.config.SegmentBytes)), 0, pin)
 		if line := d.x(limit.Line); limit.Key != "" && pin < line {
@@ -118,7 +118,7 @@ func (d *drawing) arrow(top, height float64) {
 		more := d.log.Size(limit.Size - w.Oldest.Near)
 		target = max(d.x(limit.Line), 0)
 		forms = []string{fmt.Sprintf("this end crosses the line after *%s* of new records", more), fmt.Sprintf("crosses after *%s* more", more), fmt.Sprintf("*%s* more", more)}
-	case (w.Reason == WithinTime || w.Reason == InFuture) && w.Step != calc.Never:
+	case (w.Reason == WithinTime || w.Reason == InFuture) && w.Step != units.Never:
 		soon := d.in(w.Step)
 		target = max(d.x(limit.Line), 0)
 		forms = []string{fmt.Sprintf("its newest record expires in *%s*", soon), fmt.Sprintf("expires in *%s*", soon), "*" + soon + "*"}
@@ -130,14 +130,14 @@ func (d *drawing) arrow(top, height float64) {
 		closed := w.Cleaner.Clean + w.Cleaner.Cleanable
 		near := d.Usage.Log - closed
 		pin = d.x(near + w.Cleaner.Cleanable)
-		target = d.x(near + calc.Bytes(float64(closed)*float64(d.leastDirty())/sim.WholeRatio))
+		target = d.x(near + units.Bytes(float64(closed)*float64(d.leastDirty())/sim.WholeRatio))
 		ratio, least := percent(w.Cleaner.Ratio), percent(d.leastDirty())
 		forms = []string{fmt.Sprintf("*%s* of the closed segments is dirty; cleaning starts above %s", ratio, least), fmt.Sprintf("*%s* dirty, %s needed", ratio, least), fmt.Sprintf("*%s* dirty", ratio)}
 		d.path("retention-line", from(target, bottom).down(y+14))
 	default:
 		return
 	}
-	if w.Reason != Writing && w.Step < w.Until && w.Until-d.At < calc.Hour && d.in(w.Step) != d.in(w.Until) {
+	if w.Reason != Writing && w.Step < w.Until && w.Until-d.At < units.Hour && d.in(w.Step) != d.in(w.Until) {
 		forms = slices.Insert(forms, 0, fmt.Sprintf("%s, then it waits for a retention check", forms[0]))
 	}
 	shaft := from(pin, bottom).down(y)
@@ -178,7 +178,7 @@ func (d *drawing) spare(top, height float64) {
 		total = d.log.peak()
 		class = "ghost"
 	}
-	if total <= d.Usage.Allocated || d.Wait.Reason == Writing && d.Wait.Step != calc.Never && height > 40 { // the outline of the full segment is there
+	if total <= d.Usage.Allocated || d.Wait.Reason == Writing && d.Wait.Step != units.Never && height > 40 { // the outline of the full segment is there
 		return
 	}
 	left := max(d.x(total), 0) + 1
@@ -227,7 +227,7 @@ func (d *drawing) terms(y float64) {
 }
 
 // axis draws ages if the limit is a time and the timestamps are in order, and sizes otherwise.
-func (d *drawing) axis(y float64, limit Limit, most calc.Bytes) {
+func (d *drawing) axis(y float64, limit Limit, most units.Bytes) {
 	source, files := d.log.source, limit.among
 	byAge := limit.Key != "" && !limit.BySize && (d.log.isEven() || source.Stored)
 	if limit.Key == "" && source.Stored && !source.Undated && !d.config.Compact {
@@ -244,12 +244,12 @@ func (d *drawing) axis(y float64, limit Limit, most calc.Bytes) {
 		d.text("quiet-text", centre, y+16, middle, text)
 		return true
 	}
-	tick := func(position calc.Bytes, text string) {
+	tick := func(position units.Bytes, text string) {
 		if x := d.x(position); label(x, text) {
 			d.path("axis", from(x, y).down(y+4))
 		}
 	}
-	ageTick := func(age calc.Millis) { tick(d.positionOf(age, files), fmt.Sprintf("%s old", report.Span(age))) }
+	ageTick := func(age units.Millis) { tick(d.positionOf(age, files), fmt.Sprintf("%s old", report.Span(age))) }
 	d.path("grid", from(0, y).across(d.width))
 	newest := "newest" //text:yes
 	if byAge {
@@ -262,7 +262,7 @@ func (d *drawing) axis(y float64, limit Limit, most calc.Bytes) {
 	if byAge && source.Stored && d.At == source.Now && d.age() > 0 {
 		ageTick(d.age())
 	}
-	apart := calc.Bytes(float64(most) * 96 / d.width)
+	apart := units.Bytes(float64(most) * 96 / d.width)
 	switch {
 	case d.folded:
 		if limit.BySize {
@@ -287,22 +287,22 @@ func (d *drawing) axis(y float64, limit Limit, most calc.Bytes) {
 }
 
 // timeStep returns the smallest round time above least.
-func timeStep(least calc.Millis) calc.Millis {
-	const s, m, h = calc.Second, calc.Minute, calc.Hour
-	for _, step := range []calc.Millis{s, 5 * s, 15 * s, m, 5 * m, 15 * m, 30 * m, h, 2 * h, 6 * h, 12 * h} {
+func timeStep(least units.Millis) units.Millis {
+	const s, m, h = units.Second, units.Minute, units.Hour
+	for _, step := range []units.Millis{s, 5 * s, 15 * s, m, 5 * m, 15 * m, 30 * m, h, 2 * h, 6 * h, 12 * h} {
 		if step > least {
 			return step
 		}
 	}
-	return calc.Day * calc.Millis(roundAbove(int64(least/calc.Day)))
+	return units.Day * units.Millis(roundAbove(int64(least/units.Day)))
 }
 
 // sizeStep returns the smallest round size above least, in the units of the answer.
-func (l *Log) sizeStep(least calc.Bytes) calc.Bytes {
-	if l.units.Size(calc.GiB) != calc.GiB.String() {
-		return calc.Bytes(roundAbove(int64(least)))
+func (l *Log) sizeStep(least units.Bytes) units.Bytes {
+	if l.units.Size(units.GiB) != units.GiB.String() {
+		return units.Bytes(roundAbove(int64(least)))
 	}
-	step := calc.Bytes(1)
+	step := units.Bytes(1)
 	for step <= least {
 		step *= 2
 	}

@@ -3,22 +3,22 @@ package logview
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Row is a partition at one moment. Positions in it are distances in bytes from the newest record.
 type Row struct {
-	At    calc.Millis
-	Usage calc.Usage
+	At    units.Millis
+	Usage sim.Usage
 	// Remote and Metadata are empty unless the topic is tiered. Then Wait is usually about the oldest remote segment.
 	Local, Remote, Metadata Lane
 	Wait                    Wait
 
 	log    *Log
-	config calc.LogConfig
+	config sim.LogConfig
 }
 
 // Lane is a row of files, oldest first, with the retention limit that deletes them.
@@ -30,17 +30,17 @@ type Lane struct {
 // File is a segment, or a stack of neighbours in the same state.
 type File struct {
 	State   State
-	Base    calc.Offset
-	Count   int64      // segments in the stack; for metadata, the remote segments that it lists
-	Bytes   calc.Bytes // of its records
-	Indexes calc.Bytes // used bytes of its two index files; 0 if unknown
-	Near    calc.Bytes // position of its newest end
+	Base    units.Offset
+	Count   int64       // segments in the stack; for metadata, the remote segments that it lists
+	Bytes   units.Bytes // of its records
+	Indexes units.Bytes // used bytes of its two index files; 0 if unknown
+	Near    units.Bytes // position of its newest end
 
-	oldest, newest calc.Millis // its timestamps
+	oldest, newest units.Millis // its timestamps
 }
 
 // Far returns the position of the file's oldest end.
-func (f *File) Far() calc.Bytes { return f.Near + f.Bytes }
+func (f *File) Far() units.Bytes { return f.Near + f.Bytes }
 
 // State is the state of a file.
 type State uint8
@@ -65,15 +65,15 @@ const (
 type Limit struct {
 	Key    string
 	BySize bool
-	Time   calc.Millis
-	Size   calc.Bytes
-	Line   calc.Bytes // records beyond this position are past the limit
+	Time   units.Millis
+	Size   units.Bytes
+	Line   units.Bytes // records beyond this position are past the limit
 
 	among []File // the files whose timestamps place a time limit
 }
 
 // Bytes returns the size of the files in the given states, or of all files.
-func (n *Lane) Bytes(states ...State) (sum calc.Bytes) {
+func (n *Lane) Bytes(states ...State) (sum units.Bytes) {
 	for _, f := range n.only(states...) {
 		sum += f.Bytes
 	}
@@ -93,7 +93,7 @@ func (n *Lane) only(states ...State) []File {
 }
 
 // Row returns the partition just after a time.
-func (l *Log) Row(at calc.Millis) *Row {
+func (l *Log) Row(at units.Millis) *Row {
 	at = max(l.source.Now, min(at, l.answer.Timeline.Until()))
 	sim := l.seek(at).Clone() // the searches below seek too
 	r := &Row{At: at, Usage: sim.Usage(), log: l, config: sim.Config()}
@@ -111,13 +111,13 @@ func (l *Log) Row(at calc.Millis) *Row {
 const shownAtEnds = 40
 
 // addLocal lists the segments on the broker's disk.
-func (r *Row) addLocal(sim *calc.Simulation) {
+func (r *Row) addLocal(sim *sim.Simulation) {
 	kept := sim.CheckAt(r.At + 1)
 	lives, gap, omitted := sim.LivesBut(shownAtEnds)
 	for most := 4 * shownAtEnds; omitted > 0 && lives[gap-shownAtEnds/2].Base < kept; most *= 4 {
 		lives, gap, omitted = sim.LivesBut(most)
 	}
-	var live, deleted calc.Bytes
+	var live, deleted units.Bytes
 	for _, life := range lives {
 		if life.Deleted {
 			deleted += life.Bytes
@@ -155,12 +155,12 @@ func (r *Row) addLocal(sim *calc.Simulation) {
 	}
 }
 
-func countDeleted(lives []calc.Life) int {
-	return max(slices.IndexFunc(lives, func(life calc.Life) bool { return !life.Deleted }), 0)
+func countDeleted(lives []sim.Life) int {
+	return max(slices.IndexFunc(lives, func(life sim.Life) bool { return !life.Deleted }), 0)
 }
 
 // stateOf returns the state of a segment. kept is the first offset that a retention check would keep.
-func stateOf(life calc.Life, kept calc.Offset, cleaning bool) State {
+func stateOf(life sim.Life, kept units.Offset, cleaning bool) State {
 	switch {
 	case life.Deleted:
 		return Deleted
@@ -177,8 +177,8 @@ func stateOf(life calc.Life, kept calc.Offset, cleaning bool) State {
 }
 
 // oldestTimestamp estimates the timestamp of a segment's first record. The segment was written until end at the latest.
-func oldestTimestamp(life calc.Life, end calc.Millis) calc.Millis {
-	if life.First == calc.Never {
+func oldestTimestamp(life sim.Life, end units.Millis) units.Millis {
+	if life.First == units.Never {
 		return life.Newest
 	}
 	oldest := life.Newest - max(end-life.First, 0)
@@ -189,7 +189,7 @@ func oldestTimestamp(life calc.Life, end calc.Millis) calc.Millis {
 }
 
 // addIndexes fills in the sizes of the index files.
-func (r *Row) addIndexes(s *calc.Simulation) {
+func (r *Row) addIndexes(s *sim.Simulation) {
 	const mostToAddUp = 5000 // the used part of the active indexes costs a visit to each segment
 	directory := s.DirectoryEnds(shownAtEnds, shownAtEnds)
 	for i := range r.Local.Files {
@@ -201,9 +201,9 @@ func (r *Row) addIndexes(s *calc.Simulation) {
 		if i == len(r.Local.Files)-1 {
 			if r.Usage.Segments <= mostToAddUp {
 				parts := s.Parts()
-				f.Indexes = sim.OffsetIndexEntry*calc.Bytes(parts.ActiveIndex.Entries) + sim.TimeIndexEntry*calc.Bytes(parts.ActiveTimes.Entries)
+				f.Indexes = sim.OffsetIndexEntry*units.Bytes(parts.ActiveIndex.Entries) + sim.TimeIndexEntry*units.Bytes(parts.ActiveTimes.Entries)
 			}
-		} else if at := slices.IndexFunc(listed, func(files calc.Files) bool { return files.Base == f.Base }); at >= 0 && f.Count == 1 {
+		} else if at := slices.IndexFunc(listed, func(files sim.Files) bool { return files.Base == f.Base }); at >= 0 && f.Count == 1 {
 			f.Indexes = max(listed[at].Index, 0) + max(listed[at].TimeIndex, 0)
 		}
 	}
@@ -230,9 +230,9 @@ func (s *stacker) add(f File) {
 }
 
 // addEqual adds a run of equal segments that the simulation has omitted between two others. The last ones stay apart.
-func (s *stacker) addEqual(before, after calc.Life, count int, bytes calc.Bytes, sim *calc.Simulation) {
+func (s *stacker) addEqual(before, after sim.Life, count int, bytes units.Bytes, sim *sim.Simulation) {
 	const apart = 3
-	state, each := s.files[len(s.files)-1].State, bytes/calc.Bytes(count)
+	state, each := s.files[len(s.files)-1].State, bytes/units.Bytes(count)
 	var last []File // newest first
 	for life := after; len(last) <= apart && len(last) < count; {
 		life, _ = sim.SegmentOf(life.Base - 1)
@@ -240,7 +240,7 @@ func (s *stacker) addEqual(before, after calc.Life, count int, bytes calc.Bytes,
 	}
 	stack := &last[len(last)-1]
 	stack.Count = int64(count - len(last) + 1)
-	stack.Bytes = each * calc.Bytes(stack.Count)
+	stack.Bytes = each * units.Bytes(stack.Count)
 	oldest := before.Newest
 	for _, f := range slices.Backward(last) {
 		f.oldest, oldest = oldest, f.newest
@@ -258,7 +258,7 @@ func (f *File) absorb(next *File) {
 }
 
 // placed returns the files with their positions. The newest one ends at near.
-func (s *stacker) placed(near calc.Bytes) []File {
+func (s *stacker) placed(near units.Bytes) []File {
 	for i := len(s.files) - 1; i >= 0; i-- {
 		s.files[i].Near = near
 		near += s.files[i].Bytes
@@ -274,7 +274,7 @@ func (r *Row) localLimit() Limit {
 	time, size := r.config.LocalRetention()
 	timeKey, sizeKey := r.config.LocalRetentionKeys()
 	by, tally := r.Wait.DeletedBy, r.log.answer.Timeline.Counts().DeletionsBy
-	sizeFirst := by == calc.BySize || by == calc.ByLocalSize
+	sizeFirst := by == sim.BySize || by == sim.ByLocalSize
 	if r.log.source.Undated {
 		time = -1
 	}
@@ -282,7 +282,7 @@ func (r *Row) localLimit() Limit {
 	if r.Wait.Reason == Unpredicted || size >= 0 && r.Local.Count(Expired) > 1 { // the limit that cuts off more
 		sizeFirst = size < byTime.Line
 	} else if by == "" {
-		sizeFirst = 2*(tally.Of(calc.BySize)+tally.Of(calc.ByLocalSize)) > r.log.answer.Timeline.Counts().Deletions
+		sizeFirst = 2*(tally.Of(sim.BySize)+tally.Of(sim.ByLocalSize)) > r.log.answer.Timeline.Counts().Deletions
 	}
 	if size >= 0 && (time < 0 || sizeFirst) {
 		return Limit{Key: sizeKey, BySize: true, Size: size, Line: size}
@@ -291,7 +291,7 @@ func (r *Row) localLimit() Limit {
 }
 
 // timeLimit places a time limit among files.
-func (r *Row) timeLimit(key string, time calc.Millis, files []File) Limit {
+func (r *Row) timeLimit(key string, time units.Millis, files []File) Limit {
 	if time < 0 {
 		return Limit{}
 	}
@@ -299,10 +299,10 @@ func (r *Row) timeLimit(key string, time calc.Millis, files []File) Limit {
 }
 
 // positionOf returns where the records of some age are. Within a file, and beyond the oldest one, it assumes a constant throughput.
-func (r *Row) positionOf(age calc.Millis, files []File) calc.Bytes {
+func (r *Row) positionOf(age units.Millis, files []File) units.Bytes {
 	cutoff := r.At - age
 	oldest := r.At
-	var far calc.Bytes
+	var far units.Bytes
 	for _, f := range slices.Backward(files) {
 		if f.State == Future {
 			f.newest = oldest
@@ -311,7 +311,7 @@ func (r *Row) positionOf(age calc.Millis, files []File) calc.Bytes {
 		case f.newest <= cutoff:
 			return f.Near
 		case f.oldest < cutoff:
-			return f.Near + max(1, calc.Bytes(float64(f.Bytes)*float64(f.newest-cutoff)/float64(f.newest-f.oldest)))
+			return f.Near + max(1, units.Bytes(float64(f.Bytes)*float64(f.newest-cutoff)/float64(f.newest-f.oldest)))
 		}
 		oldest = f.oldest
 		far = f.Far()
@@ -320,7 +320,7 @@ func (r *Row) positionOf(age calc.Millis, files []File) calc.Bytes {
 }
 
 // age returns that of the oldest record that is not deleted.
-func (r *Row) age() calc.Millis {
+func (r *Row) age() units.Millis {
 	if i := slices.IndexFunc(r.Local.Files, func(f File) bool { return f.State != Deleted && f.Bytes > 0 }); i >= 0 {
 		return r.At - r.Local.Files[i].oldest
 	}
@@ -328,11 +328,11 @@ func (r *Row) age() calc.Millis {
 }
 
 // written returns the bytes that are written within a time on average.
-func (l *Log) written(time calc.Millis) calc.Bytes {
+func (l *Log) written(time units.Millis) units.Bytes {
 	const farOutside = 1 << 60
 	daily := float64(l.source.Daily)
 	if daily == 0 && l.dates.End > 0 { // as fast as the stored records
-		daily = float64(l.peak()) * float64(calc.Day) / float64(max(l.source.Now-l.dates.At(0), 1))
+		daily = float64(l.peak()) * float64(units.Day) / float64(max(l.source.Now-l.dates.At(0), 1))
 	}
-	return calc.Bytes(min(daily*float64(time)/float64(calc.Day), farOutside))
+	return units.Bytes(min(daily*float64(time)/float64(units.Day), farOutside))
 }

@@ -13,11 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The examples of the page.
@@ -43,9 +44,9 @@ func topicOf(t require.TestingT, fragment string) *Topic {
 	loaded := answer.LoadLink(state.Pairs(), state.Options, nil)
 	topic, err := loaded.Topic(context.Background())
 	require.NoError(t, err)
-	scenario, err := calc.NewScenario(topic.Input)
+	scenario, err := core.NewScenario(topic.Input)
 	require.NoError(t, err)
-	a := calc.RunWith(scenario, func(calc.Millis) bool { return true })
+	a := core.RunWith(scenario, func(units.Millis) bool { return true })
 	around := Survey(context.Background(), loaded, &a, state.Options.Get(link.Service))
 	return &Topic{Simulated: &a, Surroundings: around}
 }
@@ -82,7 +83,7 @@ func TestSentences(t *testing.T) {
 		{restarted, "24d12h", "so the restart in 1 d 12 h orphans it. Kafka then never deletes it."},
 		{restarted, "35d", "stays until you delete it by hand"},
 	} {
-		at, err := calc.ParseMillis(c.at)
+		at, err := units.ParseMillis(c.at)
 		require.NoError(t, err)
 		assert.Contains(t, plain(open(t, c.link).Row(at).Sentence()), c.want, "%s at %s", c.link, c.at)
 	}
@@ -102,11 +103,11 @@ func TestEachExampleOpensAtItsCause(t *testing.T) {
 func TestOrphansAreThoseOfTheMetadataCheck(t *testing.T) {
 	t.Parallel()
 	l := open(t, restarted)
-	row := l.Row(31*calc.Day + 20*calc.Hour)
+	row := l.Row(31*units.Day + 20*units.Hour)
 	assert.Equal(t, l.Metadata.Restart.Segments, row.Remote.Count(Orphaned))
 	assert.EqualValues(t, 4, row.Remote.Count(AtRisk))
 	assert.Equal(t, row.Remote.Count(Orphaned, AtRisk), row.Metadata.Count(Lost))
-	assert.Equal(t, row.Remote.Count(Orphaned), l.Row(37*calc.Day).Remote.Count(Orphaned), "retention never deletes them")
+	assert.Equal(t, row.Remote.Count(Orphaned), l.Row(37*units.Day).Remote.Count(Orphaned), "retention never deletes them")
 }
 
 func TestStepsVisitEachWait(t *testing.T) {
@@ -114,10 +115,10 @@ func TestStepsVisitEachWait(t *testing.T) {
 	l := open(t, quiet)
 	var reasons []Reason
 	for n := range 5 {
-		at := l.Step(calc.Hour, n)
+		at := l.Step(units.Hour, n)
 		reasons = append(reasons, l.Row(at).Wait.Reason)
 		if n > 1 {
-			assert.Equal(t, l.Step(calc.Hour, n-1), l.Step(at, -1))
+			assert.Equal(t, l.Step(units.Hour, n-1), l.Step(at, -1))
 		}
 	}
 	assert.Equal(t, []Reason{Writing, WithinTime, Check, DeleteDelay, Writing}, reasons)
@@ -126,7 +127,7 @@ func TestStepsVisitEachWait(t *testing.T) {
 func TestARowOfManySegmentsIsShort(t *testing.T) {
 	t.Parallel()
 	l := open(t, countless)
-	row := l.Row(8 * calc.Day)
+	row := l.Row(8 * units.Day)
 	assert.Greater(t, row.Local.Count(), int64(100_000))
 	assert.Less(t, len(row.Local.Files), 250)
 	checkSizes(t, l, row)
@@ -136,7 +137,7 @@ func TestARowOfManySegmentsIsShort(t *testing.T) {
 func TestAnInheritedLocalRetentionIsNamedByItsSource(t *testing.T) {
 	t.Parallel()
 	l := open(t, "horizon=3d&remote.storage.enable=true&partition.size=300MB&retention.ms=1h&segment.bytes=16MiB")
-	for at := calc.Millis(0); at < 3*calc.Hour; at += calc.Minute {
+	for at := units.Millis(0); at < 3*units.Hour; at += units.Minute {
 		row := l.Row(at)
 		assert.Equal(t, "retention.ms", row.Local.Limit.Key)
 		checkWait(t, l, row)
@@ -168,7 +169,7 @@ func TestRowAgreesWithTheSimulation(t *testing.T) {
 		stage := &Stage{Today: l, Try: l, Width: rapid.Float64Range(280, 1400).Draw(t, "width")}
 		history := stage.History(report.Window{To: l.Span()})
 		for range 3 {
-			at := calc.Millis(rapid.Int64Range(0, 3*24*60).Draw(t, "minute")) * calc.Minute
+			at := units.Millis(rapid.Int64Range(0, 3*24*60).Draw(t, "minute")) * units.Minute
 			row := l.Row(l.Step(at, rapid.IntRange(0, 3).Draw(t, "events")))
 			checkSizes(t, l, row)
 			checkWait(t, l, row)
@@ -200,47 +201,47 @@ func checkSizes(t require.TestingT, l *Log, row *Row) {
 func checkWait(t require.TestingT, l *Log, row *Row) {
 	timeline, w := l.answer.Timeline, row.Wait
 	now, base, why := timeline.At(row.At), w.Oldest.Base, row.Sentence().String()
-	var isThere func(*calc.Simulation) bool
+	var isThere func(*sim.Simulation) bool
 	switch {
 	case w.Reason == Unpredicted:
-		require.Equal(t, calc.Never, w.Until)
+		require.Equal(t, units.Never, w.Until)
 		return
 	case w.Reason == Empty:
 		require.Zero(t, now.Usage().Log)
 		return
 	case w.Oldest.State == Deleted && !now.Lives()[0].Deleted:
-		isThere = func(s *calc.Simulation) bool { return s.Usage().AwaitingLog >= now.Usage().AwaitingLog }
+		isThere = func(s *sim.Simulation) bool { return s.Usage().AwaitingLog >= now.Usage().AwaitingLog }
 	case w.Oldest.State == Deleted && now.Config().Compact:
 		// A later cleaning may rename other files over these, and Kafka then still holds them open.
 		require.Equal(t, w.Reason == ReplaceDelay, now.Lives()[0].Replaced)
 		if w.Until <= timeline.Until() {
-			removal := l.advance(timeline.At(w.Until-1), func(e calc.Event) bool { return e.Kind == calc.Remove })
+			removal := l.advance(timeline.At(w.Until-1), func(e sim.Event) bool { return e.Kind == sim.Remove })
 			require.Equal(t, w.Until, removal.At, why)
 		}
 		return
 	case w.Reason == DeleteDelay:
 		first := now.Lives()[0]
 		require.True(t, first.Deleted)
-		isThere = func(s *calc.Simulation) bool { return slices.Contains(s.Lives(), first) }
+		isThere = func(s *sim.Simulation) bool { return slices.Contains(s.Lives(), first) }
 	case w.Reason == Cleaner:
 		state, _ := now.CleanerState()
 		require.Equal(t, state, w.Cleaner)
-		isThere = func(s *calc.Simulation) bool {
+		isThere = func(s *sim.Simulation) bool {
 			later, _ := s.CleanerState()
 			return later.FirstDirty <= state.FirstDirty
 		}
 	case w.Reason >= NothingUploaded && len(row.Remote.Files) == 0:
-		isThere = func(s *calc.Simulation) bool { return s.Usage().Remote == 0 }
-		if w.Until != calc.Never && l.advance(timeline.At(w.Until-1), func(e calc.Event) bool { return e.Kind == calc.RemoteDeleteFinished }).At == w.Until {
+		isThere = func(s *sim.Simulation) bool { return s.Usage().Remote == 0 }
+		if w.Until != units.Never && l.advance(timeline.At(w.Until-1), func(e sim.Event) bool { return e.Kind == sim.RemoteDeleteFinished }).At == w.Until {
 			return // it is deleted as soon as it is uploaded
 		}
 	case w.Reason >= NothingUploaded:
-		isThere = func(s *calc.Simulation) bool {
+		isThere = func(s *sim.Simulation) bool {
 			return slices.ContainsFunc(s.RemoteSegments(), func(g sim.RemoteSegment) bool { return g.Base == base && !g.Failed })
 		}
 	default:
 		require.Equal(t, now.Oldest(), base, why)
-		isThere = func(s *calc.Simulation) bool { return s.Oldest() <= base }
+		isThere = func(s *sim.Simulation) bool { return s.Oldest() <= base }
 	}
 	require.Greater(t, w.Until, row.At, why)
 	require.True(t, isThere(timeline.At(min(w.Until-1, timeline.Until()))), why)
@@ -268,8 +269,8 @@ func checkWait(t require.TestingT, l *Log, row *Row) {
 	case NotReplicated, NoCleaner, NoFiles:
 		require.Fail(t, "no scenario here has this reason", why)
 	}
-	if w.Until != calc.Never && (w.Reason == WithinTime || w.Reason == WithinSize) {
-		deletion := l.advance(timeline.At(w.Until-1), func(e calc.Event) bool { return e.Kind == calc.Delete && e.Base == base })
+	if w.Until != units.Never && (w.Reason == WithinTime || w.Reason == WithinSize) {
+		deletion := l.advance(timeline.At(w.Until-1), func(e sim.Event) bool { return e.Kind == sim.Delete && e.Base == base })
 		key, _, _ := strings.Cut(string(deletion.Reason), " ") // a segment that the cleaner has emptied expires by its file's date
 		// Kafka logs the local key, and the row names the setting from which that inherits its value.
 		if key == "local.retention.ms" && config.LocalRetentionMs == -2 || key == "local.retention.bytes" && config.LocalRetentionBytes == -2 {

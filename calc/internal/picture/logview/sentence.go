@@ -3,13 +3,13 @@ package logview
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Sentence says how long the oldest segment stays, and why.
@@ -22,16 +22,16 @@ func (r *Row) Sentence() report.Words {
 
 // stay returns how long the wait lasts.
 func (r *Row) stay() string {
-	if r.Wait.Until == calc.Never {
+	if r.Wait.Until == units.Never {
 		return "*beyond the simulated time*"
 	}
 	return fmt.Sprintf("for another *%s*", r.in(r.Wait.Until))
 }
 
 // in formats the time until a later moment, in whole seconds at least.
-func (r *Row) in(at calc.Millis) string {
-	if left := at - r.At; left < 10*calc.Second {
-		return report.Span((left + calc.Second - 1) / calc.Second * calc.Second)
+func (r *Row) in(at units.Millis) string {
+	if left := at - r.At; left < 10*units.Second {
+		return report.Span((left + units.Second - 1) / units.Second * units.Second)
 	}
 	return report.Span(at - r.At)
 }
@@ -62,7 +62,7 @@ func (r *Row) localSentence() string {
 		cause = "*no limit applies*: `retention.ms` and `retention.bytes` are both unlimited"
 		if !r.config.Delete {
 			cause = "*no limit applies*: `cleanup.policy` does not include delete"
-		} else if w.Until == calc.Never {
+		} else if w.Until == units.Never {
 			return "The oldest segment *is never deleted*, because `retention.ms` and `retention.bytes` *are both unlimited*."
 		}
 	case Writing:
@@ -83,7 +83,7 @@ func (r *Row) localSentence() string {
 			cause = "the service *deletes expired segments only once a day, at 04:00*"
 		} else if r.config.Compact {
 			cause = "*the log cleaner has not visited it yet*, which applies retention to compacted topics"
-		} else if w.Until != calc.Never && w.Until-r.At > interval {
+		} else if w.Until != units.Never && w.Until-r.At > interval {
 			cause = "*no retention check deletes it* before then"
 		}
 	}
@@ -112,11 +112,11 @@ func (r *Row) retainedBy(limit Limit) string {
 	case oldest.newest > r.At:
 		return fmt.Sprintf("*its newest timestamp is %s in the future*, and `%s` (%s) counts from then", r.in(oldest.newest), limit.Key, report.Span(limit.Time))
 	}
-	age, _ := report.Spans((r.At-oldest.newest)/calc.Second*calc.Second, limit.Time)
+	age, _ := report.Spans((r.At-oldest.newest)/units.Second*units.Second, limit.Time)
 	if ahead := r.log.answer.Scenario.MostAhead(); ahead > 0 {
 		return fmt.Sprintf("*its newest timestamp is only %s old*, and `%s` is %s. Timestamps are up to %s ahead", age, limit.Key, report.Span(limit.Time), report.Span(ahead))
 	}
-	if r.At-oldest.newest < calc.Second {
+	if r.At-oldest.newest < units.Second {
 		return fmt.Sprintf("*its newest record is only a moment old*, and `%s` is %s", limit.Key, report.Span(limit.Time))
 	}
 	return fmt.Sprintf("*its newest record is only %s old*, and `%s` is %s", age, limit.Key, report.Span(limit.Time))
@@ -175,12 +175,12 @@ func (r *Row) remoteSentence() string {
 // Clock returns the age of the topic or, for a stored log, the time from now.
 func (r *Row) Clock() string {
 	at := r.At - r.log.source.Now
-	clock := report.Clock(at, calc.Second)
+	clock := report.Clock(at, units.Second)
 	switch {
-	case at%calc.Hour == 0 && at < 100*calc.Day:
+	case at%units.Hour == 0 && at < 100*units.Day:
 		clock = report.Span(at)
-	case at >= calc.Day && r.Wait.Length == 0, at%calc.Minute == 0:
-		clock = report.Clock(at, calc.Minute)
+	case at >= units.Day && r.Wait.Length == 0, at%units.Minute == 0:
+		clock = report.Clock(at, units.Minute)
 	}
 	switch {
 	case !r.log.source.Stored:
@@ -216,14 +216,14 @@ func (r *Row) Moment() report.Words {
 func (r *Row) TotalWithAge() report.Words {
 	source := r.log.source
 	hasAge := !r.config.Compact || source.Basis >= present.Scanned || present.Age(source.Scenario.Input()) > 0
-	if source.Stored && !source.Undated && hasAge && r.age() >= calc.Second {
+	if source.Stored && !source.Undated && hasAge && r.age() >= units.Second {
 		return append(r.Total(), svgtext.Marked(fmt.Sprintf(", up to *%s* old", report.Span(r.age())))...)
 	}
 	return r.Total()
 }
 
 // total returns the size to show. That of a stored log is without indexes, as it was measured.
-func (l *Log) total(u calc.Usage) calc.Bytes {
+func (l *Log) total(u sim.Usage) units.Bytes {
 	if l.source.Stored {
 		return u.Log + u.AwaitingLog
 	}

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Stage draws the rows of a log, and those of a changed copy, on one scale.
@@ -20,9 +21,9 @@ type Stage struct {
 	// Height limits the height of today's picture. With 0, it has its natural height.
 	Height float64
 
-	ChangedAt calc.Millis       // until then, Try equals Today
-	EffectAt  calc.Millis       // when Try's last old segment is gone; ChangedAt if no such moment is shown
-	opening   calc.Millis       // with Try
+	ChangedAt units.Millis      // until then, Try equals Today
+	EffectAt  units.Millis      // when Try's last old segment is gone; ChangedAt if no such moment is shown
+	opening   units.Millis      // with Try
 	renewed   memo[bool, int64] // Try's segments at EffectAt
 	freed     point             // Try after its first deletion
 	siblings  []*Row            // of the other cards of a figure, which share the scale
@@ -51,7 +52,7 @@ func (s *Stage) Resize(width, height int) {
 }
 
 // Span returns the end of the simulation, or of the part of it that is worth showing.
-func (s *Stage) Span(whole bool) (span calc.Millis) {
+func (s *Stage) Span(whole bool) (span units.Millis) {
 	until := s.Today.answer.Timeline.Until()
 	if whole {
 		return until
@@ -83,7 +84,7 @@ func (s *Stage) logs() []*Log {
 }
 
 // most returns the position at the left edge.
-func (s *Stage) most() (most calc.Bytes) {
+func (s *Stage) most() (most units.Bytes) {
 	logs := s.logs()
 	for _, sibling := range s.siblings {
 		logs = append(logs, sibling.log)
@@ -99,9 +100,9 @@ func (s *Stage) most() (most calc.Bytes) {
 }
 
 // segmentSize returns the usual size of a closed segment.
-func (l *Log) segmentSize() calc.Bytes {
+func (l *Log) segmentSize() units.Bytes {
 	t := l.answer.Timeline
-	return max(min(l.written(l.segmentTime()), l.answer.Scenario.Log().SegmentBytes, t.Peak().Log.Bytes), t.Peak().Log.Bytes/calc.Bytes(max(t.Counts().Segments, 1)), 1)
+	return max(min(l.written(l.segmentTime()), l.answer.Scenario.Log().SegmentBytes, t.Peak().Log.Bytes), t.Peak().Log.Bytes/units.Bytes(max(t.Counts().Segments, 1)), 1)
 }
 
 // scale maps positions to pixels. It is linear between its knots.
@@ -110,7 +111,7 @@ type scale struct {
 	folded        bool
 }
 
-func (s *scale) x(position calc.Bytes) float64 {
+func (s *scale) x(position units.Bytes) float64 {
 	i, p := 1, float64(position)
 	if p > s.positions[len(s.positions)-1] {
 		return -1
@@ -305,7 +306,7 @@ func (d *drawing) lanes(height float64, withLocal bool) (bottom float64) {
 	}
 	lane(&d.Remote, harm, "*Remote storage*", "*Remote*")
 	if d.log.Metadata != nil {
-		lane(&d.Metadata, "", "*"+calc.MetadataTopicName+"*", "*Metadata*")
+		lane(&d.Metadata, "", "*"+core.MetadataTopicName+"*", "*Metadata*")
 	}
 	return bottom
 }

@@ -4,28 +4,30 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // danger returns when the partition's remote segments lose their metadata, and when all brokers restart.
 func (l *Log) danger() report.Danger {
 	d := report.DangerOf(l.Metadata)
 	if l.Metadata == nil || !l.Tiered() {
-		d.Windows, d.Restart = nil, calc.Never
+		d.Windows, d.Restart = nil, units.Never
 	}
 	return d
 }
 
 // inheritRisk replaces the windows of a log that continues today's from some time. Its own check assumes a new topic, but no change
 // restores metadata that is already deleted.
-func (l *Log) inheritRisk(today *Log, changedAt calc.Millis) {
+func (l *Log) inheritRisk(today *Log, changedAt units.Millis) {
 	if l.Metadata == nil || l.source.Plan.Remote == nil {
 		return
 	}
-	sim := calc.NewSimulation(l.source.Plan)
-	history := sim.RecordRemoteHistory()
-	l.advance(sim, func(calc.Event) bool { return false })
+	simulation := sim.NewSimulation(l.source.Plan)
+	history := simulation.RecordRemoteHistory()
+	l.advance(simulation, func(sim.Event) bool { return false })
 
 	before, own := today.danger(), l.danger().Windows
 	l.Metadata = new(*l.Metadata)
@@ -38,23 +40,23 @@ func (l *Log) inheritRisk(today *Log, changedAt calc.Millis) {
 		}
 		if lost < g.Deleted && !g.Failed {
 			l.Metadata.Windows = append(l.Metadata.Windows,
-				calc.Window{Base: g.Base, Log: g.Log, Newest: g.Newest - l.source.Plan.Epoch, Lost: lost, Deleted: g.Deleted})
+				core.Window{Base: g.Base, Log: g.Log, Newest: g.Newest - l.source.Plan.Epoch, Lost: lost, Deleted: g.Deleted})
 		}
 	}
 }
 
 // lossOf returns when the metadata that is written at some time is deleted, according to the windows of a check. After the last
 // one, it has the shortest life of that one.
-func lossOf(windows []calc.Window, written calc.Millis) calc.Millis {
+func lossOf(windows []core.Window, written units.Millis) units.Millis {
 	if len(windows) == 0 {
-		return calc.Never
+		return units.Never
 	}
 	w := windows[sort.Search(len(windows)-1, func(i int) bool { return windows[i].MetadataNewest >= written })]
 	return w.Lost + max(written-w.MetadataNewest, 0)
 }
 
 // windowOf returns the time in which a restart orphans a remote segment, or nil if there is no such time.
-func windowOf(d *report.Danger, base calc.Offset) *calc.Window {
+func windowOf(d *report.Danger, base units.Offset) *core.Window {
 	i := sort.Search(len(d.Windows), func(i int) bool { return d.Windows[i].Base >= base })
 	if i == len(d.Windows) || d.Windows[i].Base != base {
 		return nil
@@ -63,18 +65,18 @@ func windowOf(d *report.Danger, base calc.Offset) *calc.Window {
 }
 
 // isOrphaned reports whether the restart has orphaned a segment by some time.
-func isOrphaned(d *report.Danger, w *calc.Window, at calc.Millis) bool {
+func isOrphaned(d *report.Danger, w *core.Window, at units.Millis) bool {
 	return w.Lost <= d.Restart && d.Restart <= at && d.Restart < w.Deleted
 }
 
 // addRemote lists the segments in remote storage, and below them the metadata segments that describe them.
-func (r *Row) addRemote(sim *calc.Simulation) {
+func (r *Row) addRemote(sim *sim.Simulation) {
 	danger := r.log.danger()
 	var remote, metadata stacker
-	lostAt := calc.Millis(-1) // of the last metadata segment
-	add := func(base calc.Offset, bytes calc.Bytes, newest calc.Millis) {
+	lostAt := units.Millis(-1) // of the last metadata segment
+	add := func(base units.Offset, bytes units.Bytes, newest units.Millis) {
 		f := File{State: Uploaded, Base: base, Count: 1, Bytes: bytes, oldest: newest - r.log.timeFor(bytes), newest: newest}
-		listing, lost := f, calc.Never
+		listing, lost := f, units.Never
 		listing.State = Listed
 		if w := windowOf(&danger, base); w != nil {
 			lost = w.Lost
@@ -122,16 +124,16 @@ func (r *Row) addRemote(sim *calc.Simulation) {
 }
 
 // timeFor returns how long it takes on average to write some bytes.
-func (l *Log) timeFor(bytes calc.Bytes) calc.Millis {
-	return calc.Millis(min(float64(bytes)/float64(max(l.written(calc.Day), 1))*float64(calc.Day), float64(36500*calc.Day)))
+func (l *Log) timeFor(bytes units.Bytes) units.Millis {
+	return units.Millis(min(float64(bytes)/float64(max(l.written(units.Day), 1))*float64(units.Day), float64(36500*units.Day)))
 }
 
 // remoteWait explains the oldest remote segment.
-func (r *Row) remoteWait(sim *calc.Simulation) Wait {
+func (r *Row) remoteWait(simulation *sim.Simulation) Wait {
 	l, danger := r.log, r.log.danger()
 	if len(r.Remote.Files) == 0 {
-		w := Wait{Reason: NothingUploaded, Until: l.nextEvent(sim, r.At, calc.CopyFinished).At}
-		if sim.RemoteIsDown() {
+		w := Wait{Reason: NothingUploaded, Until: l.nextEvent(simulation, r.At, sim.CopyFinished).At}
+		if simulation.RemoteIsDown() {
 			w.Reason = RemoteDownAndEmpty
 		} else if r.Usage.Segments > 1 {
 			w.Reason = Uploading
@@ -139,7 +141,7 @@ func (r *Row) remoteWait(sim *calc.Simulation) Wait {
 		return w
 	}
 	oldest := r.Remote.Files[0]
-	w := Wait{Oldest: oldest, Until: calc.Never, Step: calc.Never}
+	w := Wait{Oldest: oldest, Until: units.Never, Step: units.Never}
 	window := windowOf(&danger, oldest.Base)
 	switch {
 	case oldest.State == Orphaned:
@@ -157,20 +159,20 @@ func (r *Row) remoteWait(sim *calc.Simulation) Wait {
 		w.Step = window.Lost
 		return w
 	}
-	w.Until = l.remoteGone.get(l, oldest.Base, func() calc.Millis {
-		from := l.answer.Timeline.Latest(func(s *calc.Simulation) bool {
+	w.Until = l.remoteGone.get(l, oldest.Base, func() units.Millis {
+		from := l.answer.Timeline.Latest(func(s *sim.Simulation) bool {
 			start, _, _, _ := s.Offsets()
 			return s.Now() <= r.At || start <= oldest.Base
 		})
-		return l.advance(from, func(e calc.Event) bool {
-			return e.Kind == calc.RemoteDeleteFinished && e.Base == oldest.Base && e.At > r.At && // it may be a failed upload of the same segment
-				!slices.ContainsFunc(from.RemoteSegments(), func(g calc.RemoteSegment) bool { return g.Base == oldest.Base && !g.Failed })
+		return l.advance(from, func(e sim.Event) bool {
+			return e.Kind == sim.RemoteDeleteFinished && e.Base == oldest.Base && e.At > r.At && // it may be a failed upload of the same segment
+				!slices.ContainsFunc(from.RemoteSegments(), func(g sim.RemoteSegment) bool { return g.Base == oldest.Base && !g.Failed })
 		}).At
 	})
 	switch limit := r.Remote.Limit; {
 	case limit.Key == "":
 		w.Reason = RemoteUnlimited
-	case oldest.Near >= limit.Line && sim.RemoteIsDown():
+	case oldest.Near >= limit.Line && simulation.RemoteIsDown():
 		w.Reason = RemoteDown
 	case oldest.Near >= limit.Line:
 		w.Reason = RemoteTask

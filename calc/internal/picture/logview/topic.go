@@ -3,8 +3,8 @@ package logview
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/internal/question/why"
@@ -12,7 +12,7 @@ import (
 
 // Topic is everything that is known about the topic whose log is drawn.
 type Topic struct {
-	Simulated *calc.Answer
+	Simulated *core.Answer
 	Surroundings
 
 	Scan *scan.Result // of the cluster that has the topic; may be nil
@@ -20,7 +20,7 @@ type Topic struct {
 }
 
 // scanned returns the log that the scan has seen, to be continued with some settings. It may return nil.
-func (t *Topic) scanned(s calc.Scenario) *present.Log {
+func (t *Topic) scanned(s core.Scenario) *present.Log {
 	if t.Scan == nil {
 		return nil
 	}
@@ -74,7 +74,7 @@ func (l *Log) Note() string {
 	case source.Basis == present.Listed:
 		note = "The segments and their dates are those of the listing. The age of the first record is inferred."
 	case source.Basis == present.Scanned:
-		note = fmt.Sprintf("Partition %s, as scanned. Segment boundaries are inferred.", calc.Printable(source.Partition))
+		note = fmt.Sprintf("Partition %s, as scanned. Segment boundaries are inferred.", core.Printable(source.Partition))
 	case !source.Stored:
 		return ""
 	case !in.IsSet("partition.size") && !in.IsSet("topic.size"):

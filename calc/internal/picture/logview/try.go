@@ -3,12 +3,14 @@ package logview
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file continues today's log with a change, and finds the moment that shows its effect.
@@ -52,7 +54,7 @@ func (s *Stage) try(t, changed *Topic) {
 }
 
 // planFor returns the plan of a scenario, which continues the scanned log if there is one.
-func (t *Topic) planFor(s calc.Scenario) calc.Plan {
+func (t *Topic) planFor(s core.Scenario) sim.Plan {
 	if scanned := t.scanned(s); scanned != nil {
 		return scanned.Plan
 	}
@@ -60,10 +62,10 @@ func (t *Topic) planFor(s calc.Scenario) calc.Plan {
 }
 
 // renewal returns a time that suffices to delete or clean every segment of the topic, or 0.
-func (t *Topic) renewal() calc.Millis {
+func (t *Topic) renewal() units.Millis {
 	timeline := t.Simulated.Timeline
 	if cleanings := timeline.Counts().Cleanings; cleanings > 0 {
-		return timeline.Until() / calc.Millis(cleanings) * 3
+		return timeline.Until() / units.Millis(cleanings) * 3
 	}
 	return intmath.Add(t.Stay, t.Stay/4)
 }
@@ -85,29 +87,29 @@ func (s *Stage) findEffect(t *Topic) {
 }
 
 // endAfter returns the end of a time axis that shows a little of what follows the effect.
-func (s *Stage) endAfter(effect calc.Millis) calc.Millis { return effect + (effect-s.ChangedAt)/6 }
+func (s *Stage) endAfter(effect units.Millis) units.Millis { return effect + (effect-s.ChangedAt)/6 }
 
-// renewedAfter returns when the last file with the records of some time is gone, or [calc.Never]. A cleaning replaces files too,
+// renewedAfter returns when the last file with the records of some time is gone, or [units.Never]. A cleaning replaces files too,
 // and counts half-way to the next one.
-func (l *Log) renewedAfter(at calc.Millis) calc.Millis {
-	sim := l.seek(at).Clone()
-	config := sim.Config()
-	_, _, end, _ := sim.Offsets()
+func (l *Log) renewedAfter(at units.Millis) units.Millis {
+	simulation := l.seek(at).Clone()
+	config := simulation.Config()
+	_, _, end, _ := simulation.Offsets()
 	awaitsRemote := l.Tiered() && (config.RetentionMs >= 0 || config.RetentionBytes >= 0)
-	isRenewed := func(s *calc.Simulation) bool {
+	isRenewed := func(s *sim.Simulation) bool {
 		if start, _, _, _ := s.Offsets(); awaitsRemote {
 			return start >= end
 		}
 		return s.Oldest() >= end || s.LastCleaning().End >= end
 	}
-	if nearer := l.answer.Timeline.Latest(func(s *calc.Simulation) bool { return !isRenewed(s) }); nearer.Now() > at {
-		sim = nearer
+	if nearer := l.answer.Timeline.Latest(func(s *sim.Simulation) bool { return !isRenewed(s) }); nearer.Now() > at {
+		simulation = nearer
 	}
-	last := l.advance(sim, func(calc.Event) bool { return isRenewed(sim) })
-	if config.Compact && last.At != calc.Never {
+	last := l.advance(simulation, func(sim.Event) bool { return isRenewed(simulation) })
+	if config.Compact && last.At != units.Never {
 		// Right after a cleaning, the log is at its smallest, and has no segment of the new size.
-		next := l.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Cleaned && e.At > last.At })
-		if next.At != calc.Never {
+		next := l.advance(simulation, func(e sim.Event) bool { return e.Kind == sim.Cleaned && e.At > last.At })
+		if next.At != units.Never {
 			last.At += (next.At - last.At) / 2
 		}
 	}
@@ -115,7 +117,7 @@ func (l *Log) renewedAfter(at calc.Millis) calc.Millis {
 }
 
 // extendToday simulates today's log for as long as the changed one, if it ends before some time.
-func (s *Stage) extendToday(t *Topic, until calc.Millis) {
+func (s *Stage) extendToday(t *Topic, until units.Millis) {
 	short := s.Today
 	if until <= short.answer.Timeline.Until() {
 		return
@@ -136,9 +138,9 @@ func (s *Stage) addStops() {
 	if s.hasEffect() {
 		stops = append(stops, Event{At: s.EffectAt, What: "Try shows its effect"})
 	}
-	sim := s.Try.seek(s.ChangedAt).Clone()
-	if deleted := s.Try.advance(sim, func(e calc.Event) bool { return e.Kind == calc.Delete }); deleted.At != calc.Never {
-		s.freed = point{deleted.At + sim.Config().FileDeleteDelayMs, 0}
+	simulation := s.Try.seek(s.ChangedAt).Clone()
+	if deleted := s.Try.advance(simulation, func(e sim.Event) bool { return e.Kind == sim.Delete }); deleted.At != units.Never {
+		s.freed = point{deleted.At + simulation.Config().FileDeleteDelayMs, 0}
 		s.freed.bytes = s.Try.total(s.Try.seek(s.freed.at).Usage())
 		if s.freed.bytes == s.Today.total(s.Today.seek(s.freed.at).Usage()) { // today's log has the same deletion, so it is no effect of Try
 			s.freed = point{}
@@ -155,7 +157,7 @@ func (s *Stage) hasEffect() bool { return s.EffectAt > s.ChangedAt }
 func (s *Stage) marksChange() bool { return s.ChangedAt > s.Today.source.Now }
 
 // Opening returns the moment that is shown until the user chooses one.
-func (s *Stage) Opening() calc.Millis {
+func (s *Stage) Opening() units.Millis {
 	if s.Try == nil {
 		return s.Today.Opening()
 	}
@@ -164,7 +166,7 @@ func (s *Stage) Opening() calc.Millis {
 
 // Playback returns how much time to play per second after a row of today, and until when. The way from the change to its effect does
 // not wait at each event, because it may have thousands.
-func (s *Stage) Playback(r *Row, next Event) (pace, until calc.Millis) {
+func (s *Stage) Playback(r *Row, next Event) (pace, until units.Millis) {
 	const seconds = 8
 	if r.At < s.ChangedAt || r.At >= s.EffectAt {
 		return r.Pace(), next.At

@@ -9,8 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -40,7 +42,7 @@ func TestTryOpensOnItsEffect(t *testing.T) {
 	} {
 		s := tried(t, c.today, c.change)
 		assert.Equal(t, s.EffectAt, s.Opening(), c)
-		assert.InEpsilon(t, c.days, float64(s.EffectAt-s.ChangedAt)/float64(calc.Day), .1, c)
+		assert.InEpsilon(t, c.days, float64(s.EffectAt-s.ChangedAt)/float64(units.Day), .1, c)
 		assert.Greater(t, s.Span(false), s.EffectAt, c)
 		assert.Contains(t, plain(s.TryTotal(s.Try.Row(s.Opening()))), c.total, c)
 	}
@@ -85,13 +87,13 @@ func TestNoChangeRestoresLostMetadata(t *testing.T) {
 		lost := s.Today.Row(s.Opening()).Remote.Count(AtRisk)
 		assert.Positive(t, lost, change)
 		assert.Equal(t, lost, s.Try.Row(s.Opening()).Remote.Count(AtRisk), change)
-		assert.Less(t, s.Try.Row(s.Opening()+5*calc.Day).Remote.Count(AtRisk), lost, change)
+		assert.Less(t, s.Try.Row(s.Opening()+5*units.Day).Remote.Count(AtRisk), lost, change)
 	}
 }
 
 func TestLostMetadataStaysLostBesideScheduledChanges(t *testing.T) {
 	t.Parallel()
-	outage := "&steps=" + calc.WithOutage("", 0, calc.Outage{From: 2 * calc.Day, To: 3 * calc.Day})
+	outage := "&steps=" + core.WithOutage("", 0, sim.Outage{From: 2 * units.Day, To: 3 * units.Day})
 	for today, isLost := range map[string]bool{atRisk: true, tiered + "&" + metadataKey + "=100d": false} {
 		s := tried(t, today+outage, metadataKey+"=200d")
 		lost := s.Today.Row(s.Opening()).Remote.Count(AtRisk)

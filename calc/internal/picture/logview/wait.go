@@ -3,21 +3,21 @@ package logview
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// Wait says why the oldest segment is still there, and until when. Times after the simulation are [calc.Never].
+// Wait says why the oldest segment is still there, and until when. Times after the simulation are [units.Never].
 type Wait struct {
 	Reason    Reason
 	Oldest    File
-	Until     calc.Millis // when it is deleted, removed or cleaned
-	Step      calc.Millis // when the reason ends, if another wait follows
-	Length    calc.Millis // of a short wait that playback must not skip; otherwise 0
-	DeletedBy calc.Reason
-	RolledBy  calc.Reason
+	Until     units.Millis // when it is deleted, removed or cleaned
+	Step      units.Millis // when the reason ends, if another wait follows
+	Length    units.Millis // of a short wait that playback must not skip; otherwise 0
+	DeletedBy sim.Reason
+	RolledBy  sim.Reason
 	Cleaner   sim.CleanerState
 }
 
@@ -58,22 +58,22 @@ const (
 
 // oldestKey identifies the oldest segment, for as long as its fate is the same.
 type oldestKey struct {
-	base     calc.Offset
+	base     units.Offset
 	active   bool
-	cleaning calc.Millis
+	cleaning units.Millis
 }
 
 type cleaningKey struct {
-	last  calc.Millis
-	dirty calc.Offset
+	last  units.Millis
+	dirty units.Offset
 }
 
-func (r *Row) wait(s *calc.Simulation) Wait {
+func (r *Row) wait(s *sim.Simulation) Wait {
 	switch {
 	case len(r.Local.Files) == 0:
-		return Wait{Reason: NoFiles, Until: calc.Never, Step: calc.Never}
+		return Wait{Reason: NoFiles, Until: units.Never, Step: units.Never}
 	case r.log.source.Outlook != present.Continues:
-		return Wait{Reason: Unpredicted, Oldest: r.Local.Files[0], Until: calc.Never, Step: calc.Never}
+		return Wait{Reason: Unpredicted, Oldest: r.Local.Files[0], Until: units.Never, Step: units.Never}
 	case r.log.Tiered() && !r.isStuck():
 		return r.remoteWait(s)
 	}
@@ -81,7 +81,7 @@ func (r *Row) wait(s *calc.Simulation) Wait {
 	if r.log.Tiered() {
 		oldest = r.Local.only(Closed)[0]
 	}
-	w := Wait{Oldest: oldest, Until: calc.Never, Step: calc.Never}
+	w := Wait{Oldest: oldest, Until: units.Never, Step: units.Never}
 	time, size := r.config.LocalRetention()
 	switch retains := (r.config.Delete || r.config.TieredCopy()) && (time >= 0 || size >= 0); {
 	case oldest.State == Deleted:
@@ -90,7 +90,7 @@ func (r *Row) wait(s *calc.Simulation) Wait {
 		w.Reason = Empty
 	case retains || oldest.State == Expired:
 		r.retentionWait(s, &w)
-		if r.config.Compact && w.Reason == WithinTime && w.Until == calc.Never {
+		if r.config.Compact && w.Reason == WithinTime && w.Until == units.Never {
 			r.cleanedFirst(s, &w)
 		}
 	case r.config.Compact:
@@ -103,7 +103,7 @@ func (r *Row) wait(s *calc.Simulation) Wait {
 }
 
 // removalWait explains files that are deleted, but still use space.
-func (r *Row) removalWait(s *calc.Simulation, w *Wait) {
+func (r *Row) removalWait(s *sim.Simulation, w *Wait) {
 	lives, _, _ := s.LivesBut(1)
 	first := lives[0]
 	w.Reason = DeleteDelay
@@ -118,14 +118,14 @@ func (r *Row) removalWait(s *calc.Simulation, w *Wait) {
 		w.Reason = ReplaceDelay
 	}
 	if r.config.Compact { // the removal of earlier files with the same name takes these with it
-		w.Until = min(w.Until, r.log.removal.get(r.log, first, func() calc.Millis {
-			return r.log.advance(s.Clone(), func(e calc.Event) bool { return e.Kind == calc.Remove && (e.Base == first.Base || e.At >= w.Until) }).At
+		w.Until = min(w.Until, r.log.removal.get(r.log, first, func() units.Millis {
+			return r.log.advance(s.Clone(), func(e sim.Event) bool { return e.Kind == sim.Remove && (e.Base == first.Base || e.At >= w.Until) }).At
 		}))
 	}
 }
 
-// nextRelease steps a simulation until deleted files use less space, and returns that time, or [calc.Never].
-func (l *Log) nextRelease(s *calc.Simulation) calc.Millis {
+// nextRelease steps a simulation until deleted files use less space, and returns that time, or [units.Never].
+func (l *Log) nextRelease(s *sim.Simulation) units.Millis {
 	for l.alive() {
 		waiting := s.Usage().AwaitingLog
 		at, more := s.Next()
@@ -137,7 +137,7 @@ func (l *Log) nextRelease(s *calc.Simulation) calc.Millis {
 			return at
 		}
 	}
-	return calc.Never
+	return units.Never
 }
 
 // isStuck reports whether a closed local segment of a tiered topic stays past its limit, because it is not uploaded yet.
@@ -152,7 +152,7 @@ func (r *Row) isStuck() bool {
 }
 
 // addFate looks up when the oldest segment is deleted.
-func (r *Row) addFate(s *calc.Simulation, w *Wait) report.Record {
+func (r *Row) addFate(s *sim.Simulation, w *Wait) report.Record {
 	l := r.log
 	fate := l.fate.get(l, oldestKey{w.Oldest.Base, r.Usage.Segments == 1, s.LastCleaning().At}, func() report.Record {
 		stay, _ := report.StayOf(l.answer, l.look, r.At, w.Oldest.Base, -1, l.alive)
@@ -164,7 +164,7 @@ func (r *Row) addFate(s *calc.Simulation, w *Wait) report.Record {
 	return fate
 }
 
-func (r *Row) retentionWait(s *calc.Simulation, w *Wait) {
+func (r *Row) retentionWait(s *sim.Simulation, w *Wait) {
 	fate, oldest := r.addFate(s, w), w.Oldest
 	r.Wait = *w // the limit depends on what deletes the segment
 	switch limit := r.localLimit(); {
@@ -177,7 +177,7 @@ func (r *Row) retentionWait(s *calc.Simulation, w *Wait) {
 		} else if !limit.BySize && limit.Key != "" {
 			w.Length = max(w.Length, w.Until-oldest.newest-limit.Time)
 		}
-	case oldest.State == Active && fate.ClosedBy != calc.ByRetention:
+	case oldest.State == Active && fate.ClosedBy != sim.ByRetention:
 		w.Reason, w.Step = Writing, fate.Closed
 	case oldest.State == Active && limit.BySize:
 		w.Reason = Writing
@@ -195,48 +195,48 @@ func (r *Row) retentionWait(s *calc.Simulation, w *Wait) {
 		w.Reason = NotReplicated
 	}
 	if w.Step <= r.At || w.Step > w.Until {
-		w.Step = calc.Never
+		w.Step = units.Never
 	}
 }
 
 // cleanedFirst replaces the wait for the retention time with that for a cleaning that comes first. A cleaning merges newer
 // records into the segment, so that it does not expire.
-func (r *Row) cleanedFirst(s *calc.Simulation, w *Wait) {
-	cleaning := Wait{Oldest: w.Oldest, Until: calc.Never, Step: calc.Never}
+func (r *Row) cleanedFirst(s *sim.Simulation, w *Wait) {
+	cleaning := Wait{Oldest: w.Oldest, Until: units.Never, Step: units.Never}
 	r.cleanerWait(s, &cleaning)
 	if cleaning.Until < w.Step {
 		*w = cleaning
 	}
 }
 
-func (r *Row) cleanerWait(s *calc.Simulation, w *Wait) {
+func (r *Row) cleanerWait(s *sim.Simulation, w *Wait) {
 	state, runs := s.CleanerState()
 	if !runs {
 		w.Reason = NoCleaner
 		return
 	}
 	w.Reason, w.Cleaner = Cleaner, state
-	w.Until = r.log.cleaning.get(r.log, cleaningKey{s.LastCleaning().At, state.FirstDirty}, func() calc.Millis {
+	w.Until = r.log.cleaning.get(r.log, cleaningKey{s.LastCleaning().At, state.FirstDirty}, func() units.Millis {
 		if cleaning, ok := sim.NextCleaning(s, state.FirstDirty, r.log.alive); ok {
 			return cleaning.At
 		}
-		return calc.Never
+		return units.Never
 	})
-	if state.Waits == sim.WaitsForPass && w.Until != calc.Never {
+	if state.Waits == sim.WaitsForPass && w.Until != units.Never {
 		w.Length = max(w.Until-r.At, r.log.backoff())
 	}
 }
 
 // backoff returns the time between two passes of the log cleaner.
-func (l *Log) backoff() calc.Millis {
-	backoff, _ := calc.ParseMillis(l.answer.Scenario.Input().Get("log.cleaner.backoff.ms")) // the scenario is valid
+func (l *Log) backoff() units.Millis {
+	backoff, _ := units.ParseMillis(l.answer.Scenario.Input().Get("log.cleaner.backoff.ms")) // the scenario is valid
 	return backoff
 }
 
-// later adds two times, up to [calc.Never].
-func later(at, by calc.Millis) calc.Millis {
-	if at > 0 && by > calc.Never-at {
-		return calc.Never
+// later adds two times, up to [units.Never].
+func later(at, by units.Millis) units.Millis {
+	if at > 0 && by > units.Never-at {
+		return units.Never
 	}
 	return at + by
 }

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the changes to the cluster itself, which matter also if the files declare no topic.
@@ -44,8 +44,8 @@ func removesStorage(b changes.Brokers) bool { return b.Key != "racks" && b.After
 
 // smallerDir returns both sizes of a log directory that shrinks, or zeros. Others may grow by as much, so no sum shows it. The
 // directories are paired by their rank in size, because IDs and paths can change with the pools.
-func smallerDir(old, now usage.Cluster) (from, to calc.Bytes) {
-	descending := func(c usage.Cluster) (sizes []calc.Bytes) {
+func smallerDir(old, now usage.Cluster) (from, to units.Bytes) {
+	descending := func(c usage.Cluster) (sizes []units.Bytes) {
 		for _, b := range c.Brokers {
 			for _, dir := range b.Dirs {
 				sizes = append(sizes, dir.Size)
@@ -83,7 +83,7 @@ func defaultTopic(d *cluster.Description) *state {
 // ignoreLooseLimit removes the size limit of the topics that inherit one which no log directory can hold on either side. Only
 // time limits such a topic. A limit that the change sets or alters always counts. It reports whether a topic has such a limit.
 func ignoreLooseLimit(before, after *side) (found bool) {
-	largest := calc.Bytes(0)
+	largest := units.Bytes(0)
 	for _, b := range slices.Concat(before.Brokers, after.Brokers) {
 		for _, dir := range b.Dirs {
 			largest = max(largest, dir.Size)

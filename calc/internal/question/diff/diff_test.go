@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/question/diff"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -27,7 +27,7 @@ type testCase struct {
 	want string // see facts
 }
 
-func compare(t *testing.T, in pr.Input, maxIncrease *calc.Bytes) (*diff.Result, *brief.Brief) {
+func compare(t *testing.T, in pr.Input, maxIncrease *units.Bytes) (*diff.Result, *brief.Brief) {
 	s, c, err := in.Load(formats.ReadFiles)
 	require.NoError(t, err, in)
 	r, err := diff.Compare(c, maxIncrease, nil)
@@ -42,7 +42,7 @@ func facts(r *diff.Result, b *brief.Brief) string {
 		all[0] += ", exceeded"
 	}
 	if r.Disk != nil {
-		all = append(all, fmt.Sprintf("%d → %d", r.Disk.Before.Peak/calc.GiB, r.Disk.After.Peak/calc.GiB))
+		all = append(all, fmt.Sprintf("%d → %d", r.Disk.Before.Peak/units.GiB, r.Disk.After.Peak/units.GiB))
 	}
 	for _, topic := range r.Topics {
 		for _, flag := range topic.Flags {
@@ -59,11 +59,11 @@ func facts(r *diff.Result, b *brief.Brief) string {
 }
 
 // limit returns the config that limits a replica to some GiB, with its active segment and indexes.
-func limit(gibibytes calc.Bytes) string {
-	return fmt.Sprintf("retention.bytes: %d", int64((gibibytes-1)*calc.GiB-20*calc.MiB))
+func limit(gibibytes units.Bytes) string {
+	return fmt.Sprintf("retention.bytes: %d", int64((gibibytes-1)*units.GiB-20*units.MiB))
 }
 
-func limits(old, now calc.Bytes) string { return "«" + limit(old) + "|" + limit(now) + "»" }
+func limits(old, now units.Bytes) string { return "«" + limit(old) + "|" + limit(now) + "»" }
 
 // topic returns the topic a, with one replica on each of three brokers.
 func topic(config ...string) string { return pr.Topic("a", 1, 3, strings.Join(config, ", ")) }
@@ -258,7 +258,7 @@ func TestLargerSegmentsLeaveALooseLimitUncounted(t *testing.T) {
 func TestMaxIncrease(t *testing.T) {
 	t.Parallel()
 	for config, status := range map[string]string{limits(10, 11): brief.OK, limits(10, 12): brief.Fails, pr.Removed(limit(10)): brief.Fails, longer: brief.Unknown} {
-		r, b := compare(t, pr.YAML(topic(config)), new(3*calc.GiB))
+		r, b := compare(t, pr.YAML(topic(config)), new(3*units.GiB))
 		assert.Equal(t, status, b.Status, config)
 		assert.Equal(t, status == brief.Fails, r.Fails(), config)
 	}

@@ -5,20 +5,20 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Dir is the peak of a log directory.
 type Dir struct {
 	Broker     int32
 	Path       string
-	Peak, Size calc.Bytes
+	Peak, Size units.Bytes
 
-	sizeAtPeak calc.Bytes // 0 without autoscaling. With it, Size is the maximum.
+	sizeAtPeak units.Bytes // 0 without autoscaling. With it, Size is the maximum.
 }
 
 // share returns the usage in a unit that is fine enough to show any increase of a few kilobytes.
@@ -48,10 +48,10 @@ type Disk struct {
 
 // tally is what a change does to all topics together.
 type tally struct {
-	uncounted     []*state   // have no figure and no measured size
-	atCurrentSize int        // topics that have no figure, and count with their measured size
-	grows         bool       // some topic needs more space, or its replicas move
-	increase      calc.Bytes // of all topics that are counted
+	uncounted     []*state    // have no figure and no measured size
+	atCurrentSize int         // topics that have no figure, and count with their measured size
+	grows         bool        // some topic needs more space, or its replicas move
+	increase      units.Bytes // of all topics that are counted
 }
 
 func (d *Disk) above(dir Dir) bool {
@@ -61,7 +61,7 @@ func (d *Disk) above(dir Dir) bool {
 // addDisk places both sides on their brokers, if a disk size is known.
 func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
 	old, now := brokersOf(before, after)
-	l := layout{Workload: sizes, flat: map[calc.Bytes]int{}}
+	l := layout{Workload: sizes, flat: map[units.Bytes]int{}}
 	oldTopics, newTopics := l.topics(before, after)
 	r.brokers, r.uncounted = now, l.uncounted
 	if now.Disk() == 0 {
@@ -249,8 +249,8 @@ func (d *Disk) compareEach(before, after []Dir) {
 
 // layout turns the topics of both sides into those of package usage.
 type layout struct {
-	*usage.Workload                    // has the profiles
-	flat            map[calc.Bytes]int // the profile of each constant size
+	*usage.Workload                     // has the profiles
+	flat            map[units.Bytes]int // the profile of each constant size
 	tally
 }
 
@@ -314,7 +314,7 @@ func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, coun
 	if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
 		keptAsLong := !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond()
 		if isAfter || keptAsLong && (!s.log.Compact || other.log.Compact) {
-			each = other.figure().Bytes / calc.Bytes(other.Replication*s.Partitions)
+			each = other.figure().Bytes / units.Bytes(other.Replication*s.Partitions)
 			if other.profiles == nil { // a simulated peak already has it
 				each = overhead.On(each)
 			}

@@ -6,10 +6,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // mayGrow reports whether a topic can need more space after the change, by an amount that is not in the totals.
@@ -31,7 +32,7 @@ func (t *Topic) mayGrow() bool {
 
 // freesLater reports whether deleted data stays on the disks for more than an hour longer, which only a simulation shows.
 func (t *Topic) freesLater() bool {
-	return t.before != nil && t.after != nil && t.After.Basis != Throughput && t.after.window-t.before.window > calc.Hour
+	return t.before != nil && t.after != nil && t.After.Basis != Throughput && t.after.window-t.before.window > units.Hour
 }
 
 // compactsLess reports whether the log cleaner removes fewer records of a compacted topic, or removes them later.
@@ -52,8 +53,8 @@ func (s Setting) delaysCleaning() bool {
 	case "log.cleaner.threads", "log.cleaner.dedupe.buffer.size", "log.cleaner.io.buffer.size", "log.cleaner.io.buffer.load.factor":
 		return s.isLowered() // these are its resources
 	}
-	row, _, _ := calc.SettingOf(s.Key)
-	return row.Group == calc.Compacting && !s.isLowered()
+	row, _, _ := core.SettingOf(s.Key)
+	return row.Group == core.Compacting && !s.isLowered()
 }
 
 // isLowered reports whether a setting is a number that gets smaller.
@@ -65,7 +66,7 @@ func (s Setting) isLowered() bool {
 
 // moreSegments returns the most that more partitions or larger segments can add to a log directory, for a topic that only
 // time or compaction limits. Each replica keeps up to one segment that is neither deleted nor cleaned.
-func (t *Topic) moreSegments() calc.Bytes {
+func (t *Topic) moreSegments() units.Bytes {
 	if t.Before.addsUp() || t.After.addsUp() || !t.before.deletes() || !t.after.deletes() {
 		return 0
 	}
@@ -165,7 +166,7 @@ func (r *Result) addsToDisks() bool {
 }
 
 // mayLackRoom reports whether a topic may fill the disks before it reaches its size limit. d may be nil.
-func (d *Disk) mayLackRoom(limit calc.Bytes) bool {
+func (d *Disk) mayLackRoom(limit units.Bytes) bool {
 	return d != nil && (d.above(d.Fullest) || d.uncounted != nil && limit > d.Fullest.Size/negligibleShare)
 }
 
@@ -196,7 +197,7 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	mayCrowdThem := hasTopicsOfUnknownSize && (r.addsToDisks() || r.losesStorage() || slices.ContainsFunc(r.Disk.uncounted, (*state).isMoved))
 	isOpen := mayExceed || mayNeedRoom || mayCrowdThem
 	var changed, others []*state
-	var segments calc.Bytes
+	var segments units.Bytes
 	isChanged := map[*state]bool{}
 	for _, t := range r.Topics {
 		if t.mayGrow() || onDisks && t.keepsLonger() || (onDisks || mayExceed) && t.moreSegments() > 0 {

@@ -5,10 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // jsonFormat names the format, which docs/json/diff.md describes.
@@ -20,30 +21,30 @@ type resultJSON struct {
 	Fails      bool   `json:"fails"`
 	Deletes    bool   `json:"deletes_records"`
 	LimitBytes struct {
-		Before calc.Bytes `json:"before"`
-		After  calc.Bytes `json:"after"`
+		Before units.Bytes `json:"before"`
+		After  units.Bytes `json:"after"`
 	} `json:"limit_bytes"`
-	Increase         calc.Bytes        `json:"increase_bytes"`
-	MaxIncrease      *calc.Bytes       `json:"max_increase_bytes"`
+	Increase         units.Bytes       `json:"increase_bytes"`
+	MaxIncrease      *units.Bytes      `json:"max_increase_bytes"`
 	IncreaseExceeded bool              `json:"max_increase_exceeded"`
 	Disk             *diskJSON         `json:"disk"`
 	Topics           []topicJSON       `json:"topics"`
 	Cluster          []Setting         `json:"cluster"`
 	Departures       []departureJSON   `json:"departures"`
 	Unchanged        int               `json:"unchanged_topics"`
-	Assumed          []calc.Assumption `json:"assumed"`
+	Assumed          []core.Assumption `json:"assumed"`
 	Warnings         []string          `json:"warnings"`
 }
 
 type topicJSON struct {
-	Name        string      `json:"name"`
-	Change      string      `json:"change"`
-	Basis       Basis       `json:"basis"`
-	BeforeBasis *Basis      `json:"before_basis"`
-	Before      *calc.Bytes `json:"before_bytes"`
-	After       *calc.Bytes `json:"after_bytes"`
-	Settings    []Setting   `json:"settings"`
-	Flags       []Flag      `json:"flags"`
+	Name        string       `json:"name"`
+	Change      string       `json:"change"`
+	Basis       Basis        `json:"basis"`
+	BeforeBasis *Basis       `json:"before_basis"`
+	Before      *units.Bytes `json:"before_bytes"`
+	After       *units.Bytes `json:"after_bytes"`
+	Settings    []Setting    `json:"settings"`
+	Flags       []Flag       `json:"flags"`
 }
 
 type departureJSON struct {
@@ -72,9 +73,9 @@ type diskJSON struct {
 }
 
 type dirJSON struct {
-	Peak  calc.Bytes `json:"peak_bytes"`
-	Size  calc.Bytes `json:"size_bytes"`
-	Usage int64      `json:"usage_permille"`
+	Peak  units.Bytes `json:"peak_bytes"`
+	Size  units.Bytes `json:"size_bytes"`
+	Usage int64       `json:"usage_permille"`
 }
 
 // JSON returns the result as partsize-diff/1.
@@ -112,7 +113,7 @@ func (r *Result) JSON() ([]byte, error) {
 	return format.IndentedJSON(out)
 }
 
-func (f Figure) bytesOrNull() *calc.Bytes {
+func (f Figure) bytesOrNull() *units.Bytes {
 	if f.Basis == Unbounded {
 		return nil
 	}

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the parts of the headline.
@@ -147,7 +147,7 @@ func (t *Topic) retentionRatio() int64 {
 	if !t.after.hasTimeLimit || t.before.retention <= 0 {
 		return 0
 	}
-	return format.Permille(calc.Bytes(t.after.retention), calc.Bytes(t.before.retention))
+	return format.Permille(units.Bytes(t.after.retention), units.Bytes(t.before.retention))
 }
 
 func (t *Topic) part(q quote, u format.Units) changes.Topic {

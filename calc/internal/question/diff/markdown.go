@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
@@ -134,7 +134,7 @@ var escapes = strings.NewReplacer("`", `\x60`, "|", `\x7c`, "@", `\x40`, "<", `\
 
 // inert returns text of at most limit bytes, plus an ellipsis, that is safe in a code span or a code block.
 func inert(text string, limit int) string {
-	text = escapes.Replace(calc.Printable(text))
+	text = escapes.Replace(core.Printable(text))
 	if len(text) > limit {
 		return strings.ToValidUTF8(text[:limit], "") + "…"
 	}

@@ -3,10 +3,10 @@ package diff
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the risk that remote segments outlive their metadata (KAFKA-15682).
@@ -27,7 +27,7 @@ func (r *Result) orphans() bool {
 }
 
 // isLonger compares two retention times or sizes. A negative one is unlimited.
-func isLonger[T calc.Millis | calc.Bytes](a, b T) bool { return b >= 0 && (a < 0 || a > b) }
+func isLonger[T units.Millis | units.Bytes](a, b T) bool { return b >= 0 && (a < 0 || a > b) }
 
 // limitsMetadata reports whether the change gives the metadata a size limit, which is unsafe at a higher throughput.
 func (r *Result) limitsMetadata() bool {

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	pr "github.com/partsize/partsize/calc/internal/load/pullrequest/changetest"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -32,7 +32,7 @@ func logDirs(brokers, dirs int) string {
 		var own []string
 		for k := range dirs {
 			own = append(own, fmt.Sprintf(`{"logDir":"/d%d","totalBytes":%d,"usableBytes":%d,"partitions":[{"partition":"a-%d","size":%d}]}`,
-				k, int64(100*calc.GiB), int64(51*calc.GiB), b*dirs+k, int64(49*calc.GiB)))
+				k, int64(100*units.GiB), int64(51*units.GiB), b*dirs+k, int64(49*units.GiB)))
 		}
 		all = append(all, fmt.Sprintf(`{"broker":%d,"logDirs":[%s]}`, b, strings.Join(own, ",")))
 	}
@@ -69,11 +69,11 @@ func TestChangeOfARunningCluster(t *testing.T) {
 }
 
 // volumes returns what kafka-log-dirs.sh prints for brokers with the given total and free GiB. Each has a partition of a with 9 GiB.
-func volumes(brokers ...[2]calc.Bytes) string {
+func volumes(brokers ...[2]units.Bytes) string {
 	var all []string
 	for id, b := range brokers {
 		all = append(all, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":"/d","totalBytes":%d,"usableBytes":%d,"partitions":[{"partition":"a-%[1]d","size":%[4]d}]}]}`,
-			id, int64(b[0]*calc.GiB), int64(b[1]*calc.GiB), int64(9*calc.GiB)))
+			id, int64(b[0]*units.GiB), int64(b[1]*units.GiB), int64(9*units.GiB)))
 	}
 	return `{"version":1,"brokers":[` + strings.Join(all, ",") + "]}"
 }
@@ -81,25 +81,25 @@ func volumes(brokers ...[2]calc.Bytes) string {
 func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
 	t.Parallel()
 	pool := func(name, size string) string { return pr.Pool(name, 1, "{id: 0, size: "+size+"Gi}") }
-	unequal := volumes([2]calc.Bytes{400, 391}, [2]calc.Bytes{100, 91})
+	unequal := volumes([2]units.Bytes{400, 391}, [2]units.Bytes{100, 91})
 	for name, c := range map[string]struct {
 		pr.Input
-		want []calc.Bytes
+		want []units.Bytes
 	}{
-		"it has grown already":   {pr.YAML(pool("p", "«100|200»")).On(volumes([2]calc.Bytes{200, 191})), []calc.Bytes{200}},
-		"the smaller pool grows": {pr.YAML(pool("p", "«100|200»"), pool("q", "400")).On(unequal), []calc.Bytes{400, 200}},
-		"the larger pool grows":  {pr.YAML(pool("p", "100"), pool("q", "«400|500»")).On(unequal), []calc.Bytes{500, 100}},
-		"one of two equal pools": {pr.YAML(pool("p", "«100|200»"), pool("q", "100")).On(volumes([2]calc.Bytes{100, 91}, [2]calc.Bytes{100, 91})), []calc.Bytes{100, 100}},
+		"it has grown already":   {pr.YAML(pool("p", "«100|200»")).On(volumes([2]units.Bytes{200, 191})), []units.Bytes{200}},
+		"the smaller pool grows": {pr.YAML(pool("p", "«100|200»"), pool("q", "400")).On(unequal), []units.Bytes{400, 200}},
+		"the larger pool grows":  {pr.YAML(pool("p", "100"), pool("q", "«400|500»")).On(unequal), []units.Bytes{500, 100}},
+		"one of two equal pools": {pr.YAML(pool("p", "«100|200»"), pool("q", "100")).On(volumes([2]units.Bytes{100, 91}, [2]units.Bytes{100, 91})), []units.Bytes{100, 100}},
 	} {
 		_, change, err := c.Load(formats.ReadFiles)
 		require.NoError(t, err, name)
-		var sizes []calc.Bytes
+		var sizes []units.Bytes
 		for _, b := range change.After.Brokers {
-			sizes = append(sizes, b.Dirs[0].Size/calc.GiB)
+			sizes = append(sizes, b.Dirs[0].Size/units.GiB)
 		}
 		assert.Equal(t, c.want, sizes, name)
 	}
-	checkUsage(t, []testCase{{"other data stays", pr.YAML(pool("p", "«100|110»")).On(volumes([2]calc.Bytes{100, 41})), "ok; 59 → 59"}})
+	checkUsage(t, []testCase{{"other data stays", pr.YAML(pool("p", "«100|110»")).On(volumes([2]units.Bytes{100, 41})), "ok; 59 → 59"}})
 }
 
 func TestScannedHotPartitionStaysHot(t *testing.T) {
@@ -150,7 +150,7 @@ func TestGrowthThatNoFigureShows(t *testing.T) {
 		pr.Topic("a", "«1|12»", 3, hour):   "unknown; a:topic.produce=RATE",
 		pr.Topic("a", "«1|11»", 3, hour):   "ok",
 	} {
-		assert.Equal(t, want, facts(compare(t, pr.YAML(config), new(30*calc.GiB))), config)
+		assert.Equal(t, want, facts(compare(t, pr.YAML(config), new(30*units.GiB))), config)
 	}
 }
 
@@ -178,11 +178,11 @@ func TestLossThatTheDeclaredTopicsDoNotShow(t *testing.T) {
 func TestRunningRetentionExplainsTheSize(t *testing.T) {
 	t.Parallel()
 	const week = "retention.ms: 604800000"
-	for running, want := range map[string]calc.Bytes{"retention.ms: 1209600000": 18, week: 36, "": 36} {
+	for running, want := range map[string]units.Bytes{"retention.ms: 1209600000": 18, week: 36, "": 36} {
 		in := pr.Files("a.yaml", pr.Kafka("100Gi", "")+pr.Topic("a", 1, 1, "retention.ms: «1209600000|2419200000», segment.bytes: 10485760"),
-			"dirs.json", volumes([2]calc.Bytes{100, 91}))
+			"dirs.json", volumes([2]units.Bytes{100, 91}))
 		r, _ := compare(t, in.On(listed(strings.TrimPrefix(running+",segment.bytes: 10485760", ","), "0")), nil)
-		assert.InEpsilon(t, int64(want*calc.GiB), int64(r.Disk.After.Peak), 0.05, running)
+		assert.InEpsilon(t, int64(want*units.GiB), int64(r.Disk.After.Peak), 0.05, running)
 	}
 }
 
@@ -190,7 +190,7 @@ func TestAddedPartitionsTakeOverTheWrites(t *testing.T) {
 	t.Parallel()
 	in := pr.YAML(pr.Topic("a", "«1|2»", 1, "retention.ms: 86400000, segment.bytes: 10485760")).With("disk=100GiB horizon=20h").On(sizes)
 	r, _ := compare(t, in, nil)
-	assert.InEpsilon(t, int64(30*calc.GiB), int64(r.Topics[0].After.Bytes), 0.05)
+	assert.InEpsilon(t, int64(30*units.GiB), int64(r.Topics[0].After.Bytes), 0.05)
 }
 
 func TestMovingATopicOfUnknownSizeNeedsItsSize(t *testing.T) {

@@ -7,12 +7,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // side is the cluster before or after the change.
@@ -29,7 +31,7 @@ type side struct {
 type state struct {
 	cluster.Topic
 	*config
-	input calc.Input
+	input core.Input
 	// hasOwnThroughput reports whether a file specifies the throughput.
 	hasOwnThroughput bool
 	was              *state // the topic before the change; nil on the old side, and for a new topic
@@ -37,30 +39,30 @@ type state struct {
 	todaysWeights []int64
 
 	simulation
-	measured []calc.Bytes // the current size of each partition; nil if unknown
+	measured []units.Bytes // the current size of each partition; nil if unknown
 }
 
 // simulation is what a topic's throughput leads to.
 type simulation struct {
-	profiles []int      // of each partition in the simulated sizes; nil unless the topic has a throughput and a steady state
-	peak     calc.Bytes // of all replicas
-	remote   calc.Bytes // the peak in remote storage
-	grows    bool       // it has a throughput and no steady state
+	profiles []int       // of each partition in the simulated sizes; nil unless the topic has a throughput and a steady state
+	peak     units.Bytes // of all replicas
+	remote   units.Bytes // the peak in remote storage
+	grows    bool        // it has a throughput and no steady state
 }
 
 // config is a topic's effective settings. Topics with the same settings share it.
 type config struct {
-	log                        calc.LogConfig
+	log                        sim.LogConfig
 	values                     []string // of comparedSettings
 	hasSizeLimit, hasTimeLimit bool
-	sizeLimit                  calc.Bytes  // of one replica; 0 if there is none
-	retention                  calc.Millis // on the brokers' disks
-	window                     calc.Millis // see [limit.Window]
-	problems                   []*calc.FieldError
+	sizeLimit                  units.Bytes  // of one replica; 0 if there is none
+	retention                  units.Millis // on the brokers' disks
+	window                     units.Millis // see [limit.Window]
+	problems                   []*units.FieldError
 }
 
 // comparedSettings are those that can change the size of a replica, apart from those in notCompared.
-var comparedSettings = slices.DeleteFunc(calc.Settings(), func(s calc.Setting) bool {
+var comparedSettings = slices.DeleteFunc(core.Settings(), func(s core.Setting) bool {
 	return !scenario.AffectsSize(s.Key) || slices.Contains(notCompared, s.Key) || strings.HasPrefix(s.Key, "rlmm.config.")
 })
 
@@ -129,10 +131,10 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 // A retention from these values on, such as Java's Long.MAX_VALUE, is a way to write "unlimited".
 const (
 	unlimitedSize = 1 << 60
-	unlimitedTime = 1000 * 365 * calc.Day
+	unlimitedTime = 1000 * 365 * units.Day
 )
 
-func resolve(in calc.Input) *config {
+func resolve(in core.Input) *config {
 	c := &config{}
 	for _, s := range comparedSettings {
 		value, _ := in.KafkaValue(s.Key)
@@ -142,11 +144,11 @@ func resolve(in calc.Input) *config {
 	for _, key := range [...]string{"produce.series", "topic.size", "partition.size", "oldest.record"} {
 		in.Reset(key)
 	}
-	for _, p := range [...]calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "partitions", Value: "1"}, {Key: "replication.factor", Value: "1"}} {
+	for _, p := range [...]core.Pair{{Key: "produce", Value: "0/s"}, {Key: "partitions", Value: "1"}, {Key: "replication.factor", Value: "1"}} {
 		_ = in.Set(p.Key, p.Value) // they are valid
 	}
-	s, err := calc.NewScenario(in)
-	c.problems = calc.Problems(err)
+	s, err := core.NewScenario(in)
+	c.problems = core.Problems(err)
 	if err != nil {
 		return c
 	}
@@ -162,7 +164,7 @@ func resolve(in calc.Input) *config {
 	return c
 }
 
-func settingProblem(d *cluster.Description, t *cluster.Topic, p *calc.FieldError) error {
+func settingProblem(d *cluster.Description, t *cluster.Topic, p *units.FieldError) error {
 	problem := &cluster.Problem{Place: t.Place, Text: fmt.Sprintf("topic %q: %v", t.Name, p), Setting: p.Key, Topic: t.Name}
 	if at, ok := cluster.OriginOf(d, t, p.Key); ok {
 		problem.Place = cluster.Place{File: at.File, Line: int(at.Line)}
@@ -204,11 +206,11 @@ func shareMeasured(before, after *state) {
 		after.todaysWeights = before.todaysWeights
 	}
 	if after.Partitions < before.Partitions {
-		var sum calc.Bytes
+		var sum units.Bytes
 		for _, size := range before.measured {
 			sum = intmath.Add(sum, size)
 		}
-		after.measured = slices.Repeat([]calc.Bytes{sum / calc.Bytes(after.Partitions)}, after.Partitions)
+		after.measured = slices.Repeat([]units.Bytes{sum / units.Bytes(after.Partitions)}, after.Partitions)
 	}
 }
 
@@ -224,8 +226,8 @@ func changedSettings(before, after *state) (all []Setting) {
 	for i, s := range comparedSettings {
 		isSet := before.input.IsSet(s.Key) || after.input.IsSet(s.Key)
 		switch {
-		case !isSet && (s.Group == calc.Records || s.Group == calc.Timestamps): // their defaults follow other settings, such as the Kafka version
-		case s.Broker && s.Group == calc.Tiering && !before.log.RemoteStorage && !after.log.RemoteStorage:
+		case !isSet && (s.Group == core.Records || s.Group == core.Timestamps): // their defaults follow other settings, such as the Kafka version
+		case s.Broker && s.Group == core.Tiering && !before.log.RemoteStorage && !after.log.RemoteStorage:
 		default:
 			add(s.Key, before.values[i], after.values[i])
 		}
@@ -253,29 +255,31 @@ func (s *state) figure() Figure {
 }
 
 // atOneMBPerSecond returns what all replicas receive within the local retention time, at 1 MB/s for the topic.
-func (s *state) atOneMBPerSecond() calc.Bytes {
+func (s *state) atOneMBPerSecond() units.Bytes {
 	const bytesPerMillisecond = 1000
-	return times(calc.Bytes(s.retention), bytesPerMillisecond*s.Replication)
+	return times(units.Bytes(s.retention), bytesPerMillisecond*s.Replication)
 }
 
 // times multiplies a size. The result saturates.
-func times(b calc.Bytes, n int) calc.Bytes { return calc.Bytes(intmath.MulDiv(int64(b), int64(n), 1)) }
+func times(b units.Bytes, n int) units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(b), int64(n), 1))
+}
 
 // assumed returns the inputs of a topic's figure that nobody specified. s may be nil.
-func (s *state) assumed() []calc.Assumption {
+func (s *state) assumed() []core.Assumption {
 	if s == nil {
 		return nil
 	}
 	basis := s.figure().Basis
-	all := slices.DeleteFunc(s.input.Assumed(), func(a calc.Assumption) bool {
+	all := slices.DeleteFunc(s.input.Assumed(), func(a core.Assumption) bool {
 		return basis == SizeLimit && a.Key == "retention.ms" || basis != Throughput && a.Key == "segment.ms"
 	})
 	partitions, replication := cluster.Specified(&s.Topic)
 	if !partitions {
-		all = append(all, calc.Assumption{Key: "partitions", Value: "1", Why: "No partition count was specified."})
+		all = append(all, core.Assumption{Key: "partitions", Value: "1", Why: "No partition count was specified."})
 	}
 	if !replication {
-		all = append(all, calc.Assumption{Key: "replication.factor", Value: "1", Why: "No replication factor was specified."})
+		all = append(all, core.Assumption{Key: "replication.factor", Value: "1", Why: "No replication factor was specified."})
 	}
 	return all
 }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // simulate simulates the topics that have a throughput, and returns the profiles of their partitions. An unchanged topic is
@@ -108,7 +108,7 @@ func (s *state) isSimulated(on *side) bool {
 }
 
 // sizeOf adds up the settled peaks of all replicas of some partitions. The result leaves room for differences.
-func sizeOf(w *usage.Workload, profiles []int, replication int) (sum calc.Bytes) {
+func sizeOf(w *usage.Workload, profiles []int, replication int) (sum units.Bytes) {
 	for _, p := range profiles {
 		sum = intmath.Add(sum, times(cmp.Or(w.Profiles[p].Settled, &w.Profiles[p]).Peak, replication))
 	}
@@ -155,7 +155,7 @@ func (r *Result) simulateGroup(s *side, topics []*state, isNew bool, progress fu
 func (s *state) receivesData() bool { return !s.Produce.Zero() || s.input.IsSet("produce.series") }
 
 // addTo adds a topic's figure and its remote storage to a sum. The topic may be nil.
-func (s *state) addTo(sum *fit.Storage, figure calc.Bytes) {
+func (s *state) addTo(sum *fit.Storage, figure units.Bytes) {
 	sum.Disks = intmath.Add(sum.Disks, figure)
 	if s != nil && s.remote > 0 {
 		sum.Remote.Bytes = intmath.Add(sum.Remote.Bytes, s.remote)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the existing replicas off the brokers and volumes that a change adds.
@@ -35,7 +35,7 @@ func existingPart(old, now usage.Cluster, located, allBrokers bool) usage.Cluste
 }
 
 func existingDirs(old, now []placement.DirSpec) (dirs []placement.DirSpec) {
-	for i, origin := range originsOf(old, now, func(d placement.DirSpec) calc.Bytes { return d.Size }) {
+	for i, origin := range originsOf(old, now, func(d placement.DirSpec) units.Bytes { return d.Size }) {
 		if origin >= 0 {
 			dirs = append(dirs, now[i])
 		}
@@ -45,7 +45,7 @@ func existingDirs(old, now []placement.DirSpec) (dirs []placement.DirSpec) {
 
 // originsOf returns the index of the old broker or log directory that each new one is, or −1 if it is added. Their IDs and
 // paths may only be positions, so each old one becomes the smallest that is not smaller, or else the largest.
-func originsOf[T any](old, now []T, size func(T) calc.Bytes) []int {
+func originsOf[T any](old, now []T, size func(T) units.Bytes) []int {
 	bySize := func(items []T) (order []int) {
 		for i := range items {
 			order = append(order, i)
@@ -58,7 +58,7 @@ func originsOf[T any](old, now []T, size func(T) calc.Bytes) []int {
 		if len(free) == 0 {
 			break
 		}
-		k, _ := slices.BinarySearchFunc(free, size(old[i]), func(k int, least calc.Bytes) int { return cmp.Compare(size(now[k]), least) })
+		k, _ := slices.BinarySearchFunc(free, size(old[i]), func(k int, least units.Bytes) int { return cmp.Compare(size(now[k]), least) })
 		k = min(k, len(free)-1)
 		origins[free[k]] = i
 		free = slices.Delete(free, k, k+1)
@@ -66,7 +66,7 @@ func originsOf[T any](old, now []T, size func(T) calc.Bytes) []int {
 	return origins
 }
 
-func diskOf(b placement.BrokerSpec) calc.Bytes {
+func diskOf(b placement.BrokerSpec) units.Bytes {
 	return usage.Cluster{Brokers: []placement.BrokerSpec{b}}.Capacity()
 }
 

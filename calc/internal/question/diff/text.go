@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -14,12 +14,13 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Draft returns the verdict. The check is about the change, but the status is that of the disks after it. s is the input of both sides.
 // again may be nil.
 func (r *Result) Draft(s *scenario.Scenario, again fit.Again) brief.Draft {
-	var q quote = calc.Printable
+	var q quote = core.Printable
 	disks := fit.Disks{Scenario: s, Goals: s.Goals, Cluster: r.brokers, Units: r.units(), Again: again}
 	if r.Disk != nil && r.Disk.Scaled != nil {
 		disks = disks.WithSizes(brief.Enlargement{Today: r.Disk.Scaled.Start, AtPeak: r.Disk.After.sizeAtPeak})
@@ -127,11 +128,11 @@ func (r *Result) question() string {
 // addBars adds the log directory that decides on both sides, and the fullest one if that is another.
 func (r *Result) addBars(d *brief.Draft, own *brief.Entry, disks fit.Disks) {
 	disk := r.Disk
-	d.BarsTitle = disk.subject(calc.Printable).Phrase(d.Words()).Capital()
+	d.BarsTitle = disk.subject(core.Printable).Phrase(d.Words()).Capital()
 	d.Bars = []brief.Bar{{Label: "Before", Peak: disk.Before.Peak, Size: disk.Before.Size, Aside: true}}
 	d.Bars[0].Enlarged = brief.Enlargement{Today: disk.Before.sizeAtPeak, AtPeak: disk.Before.sizeAtPeak}
 	for i, dir := range slices.Compact([]Dir{disk.After, disk.Fullest}) {
-		bar := disks.Bar(usage.Case{Fullest: usage.Fullest{Peak: dir.Peak, Size: dir.Size}}, calc.Never)
+		bar := disks.Bar(usage.Case{Fullest: usage.Fullest{Peak: dir.Peak, Size: dir.Size}}, units.Never)
 		bar.Label = []string{"After", "Fullest"}[i]
 		if !disk.Exceeded && !r.simulated && disk.above(dir) { // limits that were loose before predict nothing
 			bar.Aside = true
@@ -182,7 +183,7 @@ func (r *Result) WriteDetails(l output.Writer) {
 	l.Table(r.topicTable(len(r.Topics)))
 	for _, t := range r.Topics {
 		l.Heading(t.Name)
-		l.List("", t.what(calc.Printable))
+		l.List("", t.what(core.Printable))
 	}
 	if notes := r.notes(); notes != nil {
 		l.Paragraph(strings.Join(notes, " "))

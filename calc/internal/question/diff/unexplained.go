@@ -3,11 +3,11 @@ package diff
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // unexplainedSizes returns a gap for each topic that stores more than the figure with which it counts on the disks. It matters only if the
@@ -21,7 +21,7 @@ func (r *Result) unexplainedSizes(after *side) (gaps []gap.Gap) {
 		if s == nil || !s.figure().addsUp() || !r.mayAdd() && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.after == s }) {
 			continue
 		}
-		var oneCopy calc.Bytes // no log directory has two replicas of a partition
+		var oneCopy units.Bytes // no log directory has two replicas of a partition
 		for _, size := range s.measured {
 			oneCopy = intmath.Add(oneCopy, size)
 		}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
@@ -17,6 +17,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the wording that the text and the Markdown share. Only names and paths come from the input, and a quote
@@ -27,8 +29,8 @@ type quote func(string) string
 // Summary returns what the change does, and the input that was not compared.
 func (r *Result) Summary() string {
 	d := brief.Draft{Units: r.units(), Gaps: r.inputGaps}
-	found := r.finding(calc.Printable, r.totalParts())
-	d.Add(brief.Entry{Rank: brief.Answer, Alerts: r.alerts(calc.Printable), Headline: found, Holds: found})
+	found := r.finding(core.Printable, r.totalParts())
+	d.Add(brief.Entry{Rank: brief.Answer, Alerts: r.alerts(core.Printable), Headline: found, Holds: found})
 	return d.Summary()
 }
 
@@ -75,7 +77,7 @@ func (t *Topic) loss() string {
 }
 
 // logToday returns the config against which a loss is measured.
-func (t *Topic) logToday() calc.LogConfig {
+func (t *Topic) logToday() sim.LogConfig {
 	log := *cmp.Or(t.today, &t.before.log)
 	if t.limit.HasThreshold {
 		log.RetentionBytes = t.logAfter().RetentionBytes
@@ -84,7 +86,7 @@ func (t *Topic) logToday() calc.LogConfig {
 }
 
 // logAfter returns the config that causes a loss.
-func (t *Topic) logAfter() calc.LogConfig { return *cmp.Or(t.written, &t.after.log) }
+func (t *Topic) logAfter() sim.LogConfig { return *cmp.Or(t.written, &t.after.log) }
 
 // defaultsLoss is the loss of a topic that uses the defaults, if the files declare no topic that shows it.
 func (r *Result) defaultsLoss() string {
@@ -286,16 +288,16 @@ func (t *Topic) what(q quote) []string {
 
 // readable returns a value in Kafka's notation with a unit.
 func readable(key, value string) string {
-	row, _, _ := calc.SettingOf(key)
+	row, _, _ := core.SettingOf(key)
 	switch n, err := strconv.ParseInt(value, 10, 64); {
 	case value == "" || value == "-2" && strings.HasPrefix(key, "local."):
 		return "not set"
-	case err == nil && n == int64(calc.Never):
+	case err == nil && n == int64(units.Never):
 		return "unlimited" //text:yes
-	case err == nil && n > 0 && row.Kind == calc.KindSize:
-		return calc.Bytes(n).String()
-	case err == nil && n > 0 && row.Kind == calc.KindDuration:
-		return format.Duration(calc.Millis(n))
+	case err == nil && n > 0 && row.Kind == core.KindSize:
+		return units.Bytes(n).String()
+	case err == nil && n > 0 && row.Kind == core.KindDuration:
+		return format.Duration(units.Millis(n))
 	}
 	return textfmt.Clip(value, 40)
 }

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // addNewReplicas says which log directories get new partitions. That leads if no disk can be judged.
@@ -63,7 +63,7 @@ func (c *Cluster) fixAddedDir(all *diskFixes) {
 // largerDirs returns the settings that enlarge the added log directory, the others, or both, whichever are too full.
 func (c *Cluster) largerDirs() (settings []string) {
 	path := cluster.AddedPath(c.AddDir)
-	var added, others calc.Bytes // the sizes that they need, or 0
+	var added, others units.Bytes // the sizes that they need, or 0
 	for i := range c.result.Dirs {
 		dir := &c.result.Dirs[i]
 		switch _, peak := dir.Peak(); {
@@ -78,7 +78,7 @@ func (c *Cluster) largerDirs() (settings []string) {
 		settings = append(settings, cluster.AddDirKey+"="+path+":"+c.Units.SettingUp(added))
 	}
 	if others > 0 {
-		perBroker := calc.Bytes(intmath.Mul(int64(others), int64(c.WithoutAddedDir(c.Cluster).FewestDirs())))
+		perBroker := units.Bytes(intmath.Mul(int64(others), int64(c.WithoutAddedDir(c.Cluster).FewestDirs())))
 		settings = append(settings, written(c.DiskSettings(perBroker, c.Units.SettingUp))...)
 	}
 	return settings

@@ -4,43 +4,44 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file estimates the largest partition of a topic, which must stay below a size limit.
 
 // unboundedSize is the size of a partition that reaches every limit.
-const unboundedSize = calc.Bytes(math.MaxInt64)
+const unboundedSize = units.Bytes(math.MaxInt64)
 
 // largestPartition bounds the size of any partition of a topic.
 type largestPartition struct {
 	changedSide
-	simulated calc.Scenario
+	simulated core.Scenario
 	permille  int64 // of the bytes that the simulated partition receives
 	basis     brief.SizeBasis
-	measured  calc.Bytes // what the basis shows for today, or 0
+	measured  units.Bytes // what the basis shows for today, or 0
 }
 
 // largestPartition returns false unless the traffic is known, repeats, and explains the measured size. today is the size before the change,
 // and may be nil. If that is the data of disk.used, usedOnDisk is what the fullest disk holds.
-func (t changedSide) largestPartition(today *measured.Size, usedOnDisk calc.Bytes) (_ largestPartition, isBounded bool) {
+func (t changedSide) largestPartition(today *measured.Size, usedOnDisk units.Bytes) (_ largestPartition, isBounded bool) {
 	in := t.input
 	in.Reset("horizon")
 	if !in.HasThroughput() || in.IsSet("backlog") || in.IsSet("steps") || !explainsSize(t.size) {
 		return largestPartition{}, false
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	if err != nil {
 		return largestPartition{}, false
 	}
 	p := largestPartition{changedSide: t, simulated: s, permille: 1000, basis: brief.EvenWrites}
 	wholeCopy := 1000 * s.Partitions()
-	shareOf := func(size calc.Bytes) int64 {
+	shareOf := func(size units.Bytes) int64 {
 		return max(p.permille, intmath.MulDivUp(wholeCopy, int64(size), int64(max(today.Bytes, 1))))
 	}
 	switch {
@@ -75,7 +76,7 @@ func explainsSize(size *measured.Size) bool {
 }
 
 // agesWith returns how old the records get with some retention time. ok is false unless that time deletes them.
-func (p largestPartition) agesWith(retention calc.Millis) (_ limit.Ages, ok bool) {
+func (p largestPartition) agesWith(retention units.Millis) (_ limit.Ages, ok bool) {
 	log := p.simulated.Log()
 	log.RetentionMs = retention
 	log.LocalRetentionMs, log.LocalRetentionBytes = -2, -2 // retention.bytes also counts the remote segments
@@ -84,22 +85,22 @@ func (p largestPartition) agesWith(retention calc.Millis) (_ limit.Ages, ok bool
 }
 
 // hasOverdue reports whether the oldest record is older than a retention time explains. The log then may not stop growing.
-func (p largestPartition) hasOverdue(retention calc.Millis) bool {
+func (p largestPartition) hasOverdue(retention units.Millis) bool {
 	ages, _ := p.agesWith(retention)
 	return p.age() > ages.Most
 }
 
 // within returns the size of the records of some retention time. The oldest segment does not count, because Kafka deletes it only if the
 // others alone reach the limit.
-func (p largestPartition) within(retention calc.Millis) calc.Bytes {
+func (p largestPartition) within(retention units.Millis) units.Bytes {
 	ages, ok := p.agesWith(retention)
 	if !ok {
 		return unboundedSize
 	}
 	s := p.simulated
-	time, week := max(ages.Most-ages.Segment, p.age()), min(7*calc.Day, s.Horizon())
+	time, week := max(ages.Most-ages.Segment, p.age()), min(7*units.Day, s.Horizon())
 	written := intmath.Add(outcome.Times(s.MostBytes(week), int64(time/week)), s.MostBytes(time%week))
-	most := max(calc.Bytes(intmath.MulDivUp(int64(written), p.permille, 1000)), p.measured)
+	most := max(units.Bytes(intmath.MulDivUp(int64(written), p.permille, 1000)), p.measured)
 	if p.size != nil && len(p.size.Sizes) > 0 && p.basis != brief.UsedOnDisk {
 		most = max(most, slices.Max(p.size.Sizes))
 	}

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A topic has four partitions, which keep 10 GB each. Only a limit that is harmless may be set without a warning of lost records.
@@ -19,7 +19,7 @@ func TestGuardsALimitIsHarmlessOnlyIfTheInputBoundsEveryPartition(t *testing.T) 
 	}
 	sized := func(edit func(*measured.Size)) func(*changedSide) {
 		return func(t *changedSide) {
-			t.size = &measured.Size{Bytes: 4 * each, Sizes: []calc.Bytes{each, each, each, each}, IsListed: true}
+			t.size = &measured.Size{Bytes: 4 * each, Sizes: []units.Bytes{each, each, each, each}, IsListed: true}
 			t.size.Rate, t.size.High = 1, 1
 			edit(t.size)
 		}

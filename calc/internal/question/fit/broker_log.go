@@ -1,24 +1,24 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // AddExpiredInLog adds the topics whose records were already expired when they were written, as a broker's log shows. For the
 // selected topic, that is the answer.
 func AddExpiredInLog(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
-	behind := map[string]calc.Millis{}
+	behind := map[string]units.Millis{}
 	for _, f := range s.Inventory.Files {
 		if f.Document == nil || f.Document.Config == nil {
 			continue
 		}
 		for _, e := range f.Document.Config.Read.Events {
-			behind[e.Topic] = max(behind[e.Topic], calc.Millis(e.ExpiredAge))
+			behind[e.Topic] = max(behind[e.Topic], units.Millis(e.ExpiredAge))
 		}
 	}
 	for i := range o.Topics {

@@ -6,11 +6,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file names the cause of a comparison whose disks are too full. That is the change, and not the largest topic.
@@ -38,7 +38,7 @@ func (c *Cluster) isNew(t *cluster.Topic) bool {
 func (c *Cluster) changedShare() brief.Part {
 	dir, peak := cluster.FullestDir(c.result)
 	var names []string
-	var bytes calc.Bytes
+	var bytes units.Bytes
 	// Beside a change for all topics, those with their own are the cause.
 	isAnyNamed := slices.ContainsFunc(c.fromToday().Topics(), func(t cluster.TopicChange) bool { return isChanged(t) && c.namesInChange(t) })
 	for _, t := range c.fromToday().Topics() {

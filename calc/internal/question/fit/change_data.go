@@ -3,13 +3,13 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what a change does to the data itself: how much it frees and copies, and how long the records then stay.
@@ -45,7 +45,7 @@ func (f FromToday) addData(d *brief.Draft, before, after usage.Cluster) {
 // cutRetention says how long records stay if a size limit ends a retention time that the change sets, or if a load makes it delete
 // them sooner than today. Otherwise it returns nil. Of several topics, it names the one that misses most.
 func (f FromToday) cutRetention() (fact brief.Part) {
-	var most calc.Millis
+	var most units.Millis
 	for _, t := range f.Topics() {
 		keepsTime := t.Was != nil && t.Log.RetentionMs == t.Old.RetentionMs
 		if keepsTime && !t.Load().Ends() || t.Log.RetentionBytes < 0 || t.Log.Compact || !t.HasThroughput() {

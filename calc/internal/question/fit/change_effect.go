@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/changes"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says which records a comparison loses. Three changes that can delete records may be shown to delete none: a size limit that
@@ -20,7 +21,7 @@ import (
 // metadata. A printed command keeps its caution for all of them.
 
 // metadataTopicRetention is how [effect.MetadataRetention] is changed on a running cluster.
-const metadataTopicRetention = calc.MetadataTopicName + ":retention.ms"
+const metadataTopicRetention = core.MetadataTopicName + ":retention.ms"
 
 // Change is the effect of the change in a comparison, without the losses that are ruled out.
 type Change struct {
@@ -33,7 +34,7 @@ type Change struct {
 
 // changedSide is a topic on one side of a comparison.
 type changedSide struct {
-	input        calc.Input
+	input        core.Input
 	countAssumed bool
 	size         *measured.Size // may be nil
 	isEven       bool           // see [cluster.IsStatedEven]
@@ -48,13 +49,13 @@ func sideOf(d *cluster.Description, t *cluster.Topic) changedSide {
 	return newSide(cluster.InputOf(d, t), cluster.CountAssumed(t), cluster.SizeOf(t), d, t)
 }
 
-func newSide(in calc.Input, countAssumed bool, size *measured.Size, d *cluster.Description, t *cluster.Topic) changedSide {
+func newSide(in core.Input, countAssumed bool, size *measured.Size, d *cluster.Description, t *cluster.Topic) changedSide {
 	return changedSide{input: in, countAssumed: countAssumed, size: size, isEven: t != nil && cluster.IsStatedEven(t), d: d, topic: t}
 }
 
 // age returns that of the oldest record, or 0.
-func (t changedSide) age() calc.Millis {
-	age, _ := calc.ParseMillis(t.input.Get("oldest.record")) // the question reports an invalid one
+func (t changedSide) age() units.Millis {
+	age, _ := units.ParseMillis(t.input.Get("oldest.record")) // the question reports an invalid one
 	return age
 }
 
@@ -88,7 +89,7 @@ func (t *Topic) changeFrom(before *Topic) Change {
 }
 
 // changeOf rules out what it can of an effect. today has the config of the running topic.
-func changeOf(e effect.Effect, limits limitJudge, today calc.Input, before, after changedSide, hasSafeMetadata func() bool) Change {
+func changeOf(e effect.Effect, limits limitJudge, today core.Input, before, after changedSide, hasSafeMetadata func() bool) Change {
 	c := Change{Effect: e}
 	if before.input.IsSet("steps") || after.input.IsSet("steps") { // the effect may be that of a step
 		return c
@@ -121,7 +122,7 @@ func changeOf(e effect.Effect, limits limitJudge, today calc.Input, before, afte
 
 // isYounger reports whether the user has stated an age of the oldest record that is below some time. A snapshot's age is that of the day
 // of its scan, and shifted timestamps expire at another time.
-func (t changedSide) isYounger(time calc.Millis) bool {
+func (t changedSide) isYounger(time units.Millis) bool {
 	return t.size != nil && t.size.Settings != "" && 0 < t.size.Age && t.size.Age < time && !t.input.IsSet("timestamp.shift")
 }
 
@@ -133,8 +134,8 @@ func (d Disks) hasSafeMetadata() bool {
 
 // staysYounger reports whether a size limit deletes every record before it has some age, at the specified throughput. More partitions
 // than were assumed would keep their records for longer, and a measured size may be from a time with less traffic.
-func (t changedSide) staysYounger(age calc.Millis) bool {
-	s, err := calc.NewScenario(t.input)
+func (t changedSide) staysYounger(age units.Millis) bool {
+	s, err := core.NewScenario(t.input)
 	countUnknown := t.countAssumed || t.input.IsSet("topic.produce") && !t.input.IsSet("partitions")
 	if err != nil || !t.input.HasThroughput() || countUnknown || t.size != nil || t.age() > age {
 		return false

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows and the curve of a change to an instance, whose storage is one disk.
@@ -16,13 +16,13 @@ import (
 func (c *Cluster) instanceToday() usage.Start {
 	before, start := c.Baseline.outlook, c.fromToday().Delta.Start
 	if before.today[0] == 0 {
-		return usage.Start{Used: start.Used * calc.Bytes(start.Dirs), Size: before.disks[0].Size}
+		return usage.Start{Used: start.Used * units.Bytes(start.Dirs), Size: before.disks[0].Size}
 	}
 	return usage.Start{Used: before.today[0], Size: before.disks[0].Size}
 }
 
 // instanceAfter returns the level that the change itself leads to.
-func (c *Cluster) instanceAfter() calc.Bytes {
+func (c *Cluster) instanceAfter() units.Bytes {
 	series := usage.Series(c.outlook.disks[0].Series)
 	if c.risesUntil() > 0 {
 		return min(series.StartOfRise(), c.instanceToday().Used)
@@ -95,11 +95,11 @@ func (c *Cluster) simulatedInstance() *usage.Course {
 	}
 	span := c.result.Span
 	course := &usage.Course{Span: span, Size: disk.Size, OwnSize: true, Today: c.instanceToday(), Changed: disk.Series, Peak: disk.Peak}
-	course.SettlesAt, course.FullAt, course.Undated = calc.Never, calc.Never, !from.hasDates()
+	course.SettlesAt, course.FullAt, course.Undated = units.Never, units.Never, !from.hasDates()
 	if before := c.Baseline; before.risesUntil() > 0 {
 		course.Unchanged = usage.Resampled(before.outlook.disks[0].Series, before.result.Span, span)
 	} else {
-		course.Unchanged = slices.Repeat([]calc.Bytes{course.Today.Used}, len(disk.Series))
+		course.Unchanged = slices.Repeat([]units.Bytes{course.Today.Used}, len(disk.Series))
 	}
 	if from.Settles && from.Way != nil {
 		course.Settled, course.SettlesAt = c.instanceAfter(), from.Way.SettlesAt()
@@ -108,7 +108,7 @@ func (c *Cluster) simulatedInstance() *usage.Course {
 	course.AboveAt = usage.FirstAt(disk.Series, course.Limit+1, span)
 	course.Above = format.Date(course.AboveAt)
 	c.drawThreshold(course)
-	if course.FullAt == calc.Never && disk.Peak >= course.Threshold { // the verdict is that of the service's rules, which have no date
+	if course.FullAt == units.Never && disk.Peak >= course.Threshold { // the verdict is that of the service's rules, which have no date
 		course.FullAt, course.Full = usage.FirstAt(disk.Series, course.Threshold, span), fmt.Sprintf("%s from here", course.Action)
 	}
 	return course

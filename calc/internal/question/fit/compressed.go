@@ -3,9 +3,10 @@ package fit
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // CompressedTopic has a throughput in bytes beside a compression ratio, which does not reduce it.
@@ -15,13 +16,13 @@ type CompressedTopic struct {
 	// SizesRecords reports that the ratio also decides the size of the records that compaction keeps, so it must stay.
 	SizesRecords bool
 
-	compressed []calc.Pair
+	compressed []core.Pair
 }
 
 // OnDisk returns the settings for the topic's throughput and its daily peak after compression. prefix precedes each key.
-func (t CompressedTopic) OnDisk(prefix string) (settings []calc.Pair) {
+func (t CompressedTopic) OnDisk(prefix string) (settings []core.Pair) {
 	for _, p := range t.compressed {
-		settings = append(settings, calc.Pair{Key: prefix + p.Key, Value: p.Value})
+		settings = append(settings, core.Pair{Key: prefix + p.Key, Value: p.Value})
 	}
 	return settings
 }
@@ -41,16 +42,16 @@ func Compressed(all *cluster.Description) (topics []CompressedTopic) {
 		if record.Compressed >= record.Plain {
 			continue
 		}
-		compress := func(rate calc.Rate) string {
+		compress := func(rate units.Rate) string {
 			size, period, _ := strings.Cut(rate.ShortText(), "/")
-			amount, _ := calc.ParseBytes(size) // it has just been formatted
-			onDisk := calc.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain))
+			amount, _ := units.ParseBytes(size) // it has just been formatted
+			onDisk := units.Bytes(intmath.MulDivUp(int64(amount), record.Compressed, record.Plain))
 			return UnitsOfText(size).SettingUp(onDisk) + "/" + period
 		}
 		topic := CompressedTopic{Name: t.Name, Written: t.Produce.ShortText(), SizesRecords: cluster.LogOf(all, t).Compact}
-		topic.compressed = []calc.Pair{{Key: "topic.produce", Value: compress(t.Produce)}}
+		topic.compressed = []core.Pair{{Key: "topic.produce", Value: compress(t.Produce)}}
 		if peak, _ := DailyPeakOf(in); !peak.Zero() && !peak.Records() {
-			topic.compressed = append(topic.compressed, calc.Pair{Key: "topic.peak", Value: compress(peak)})
+			topic.compressed = append(topic.compressed, core.Pair{Key: "topic.peak", Value: compress(peak)})
 		}
 		topics = append(topics, topic)
 	}

@@ -3,10 +3,10 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // DisksOver returns every log directory in the intervals of the cluster's course. In each interval, the fullest one has the level of that
@@ -16,7 +16,7 @@ func (c *Cluster) DisksOver(course *usage.Course) []usage.DiskCourse {
 		return []usage.DiskCourse{{Today: course.Today.Used, High: course.Changed}}
 	}
 	dirs := c.dirsFromToday()
-	disks, fullest := make([]usage.DiskCourse, len(dirs)), make([]calc.Bytes, len(course.Changed))
+	disks, fullest := make([]usage.DiskCourse, len(dirs)), make([]units.Bytes, len(course.Changed))
 	var growth usage.GrowingDisks
 	if c.growth != nil {
 		growth = c.growth.In(c.Deciding().Failure)
@@ -32,7 +32,7 @@ func (c *Cluster) DisksOver(course *usage.Course) []usage.DiskCourse {
 		disks[n].Today = today[disks[n].DirID]
 		for i, b := range disks[n].High {
 			if fullest[i] > 0 {
-				disks[n].High[i] = calc.Bytes(intmath.MulDiv(int64(b), int64(course.Changed[i]), int64(fullest[i])))
+				disks[n].High[i] = units.Bytes(intmath.MulDiv(int64(b), int64(course.Changed[i]), int64(fullest[i])))
 			}
 		}
 	}
@@ -58,13 +58,13 @@ func (c *Cluster) dirsFromToday() (dirs []usage.Fullest) {
 }
 
 // usedByDir returns the usage of the log directories before the change. The fullest one has that of the start of the curve.
-func (c *Cluster) usedByDir(start usage.Start) map[usage.DirID]calc.Bytes {
+func (c *Cluster) usedByDir(start usage.Start) map[usage.DirID]units.Bytes {
 	before := c.result
 	if c.Baseline != nil {
 		before = c.Baseline.result
 	}
-	used, isMeasured := map[usage.DirID]calc.Bytes{}, slices.Max(cluster.MeasuredByDir(before)) > 0
-	var fullest calc.Bytes
+	used, isMeasured := map[usage.DirID]units.Bytes{}, slices.Max(cluster.MeasuredByDir(before)) > 0
+	var fullest units.Bytes
 	for i := range before.Dirs {
 		dir := &before.Dirs[i]
 		_, level := dir.Peak() // typed topics have no exact level
@@ -72,10 +72,10 @@ func (c *Cluster) usedByDir(start usage.Start) map[usage.DirID]calc.Bytes {
 			level = dir.High[0]
 		}
 		used[usage.DirID{Broker: dir.Broker, Path: dir.Path}] = level
-		fullest = max(fullest, usage.OnDiskOf(start.Size, []calc.Bytes{level}, dir.Size)[0])
+		fullest = max(fullest, usage.OnDiskOf(start.Size, []units.Bytes{level}, dir.Size)[0])
 	}
 	for id, level := range used {
-		used[id] = calc.Bytes(intmath.MulDiv(int64(level), int64(start.Used), int64(max(fullest, 1))))
+		used[id] = units.Bytes(intmath.MulDiv(int64(level), int64(start.Used), int64(max(fullest, 1))))
 	}
 	return used
 }

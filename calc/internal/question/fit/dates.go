@@ -1,10 +1,10 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives the dates of a verdict as numbers.
@@ -15,7 +15,7 @@ func (c *Cluster) Dates() brief.Dates {
 	if c.Worst.Size == 0 || cluster.KeysAssumed(c.result) {
 		return brief.Dates{}
 	}
-	full, above := calc.Never, calc.Never
+	full, above := units.Never, units.Never
 	if c.growth != nil {
 		dates := c.growthDates()
 		full, above = dates.Full, dates.Above.At
@@ -47,15 +47,15 @@ func (t *Topic) dates(before *Topic) brief.Dates {
 }
 
 // passesLimit returns the start of the first interval in which a disk exceeds the usage limit, or Never.
-func (d Disks) passesLimit(disk usage.Fullest, span calc.Millis) calc.Millis {
+func (d Disks) passesLimit(disk usage.Fullest, span units.Millis) units.Millis {
 	if disk.Size == 0 {
-		return calc.Never
+		return units.Never
 	}
 	return usage.FirstAt(disk.Series, d.limit().Of(disk.Size)+1, span)
 }
 
 // datesOf returns two simulated times. With mayComeLater, one that the simulation has not reached stays open.
-func datesOf(full, above calc.Millis, mayComeLater bool) brief.Dates {
+func datesOf(full, above units.Millis, mayComeLater bool) brief.Dates {
 	dates := brief.Dates{Full: brief.On(full), AboveLimit: brief.On(above)}
 	if mayComeLater {
 		return brief.Dates{Full: dates.Full.OnlyIfReached(), AboveLimit: dates.AboveLimit.OnlyIfReached()}
@@ -69,7 +69,7 @@ func (f FromToday) dated(dates brief.Dates) brief.Dates {
 		return dates
 	}
 	for _, date := range []*brief.Date{&dates.Full, &dates.AboveLimit} {
-		if date.At != 0 && date.At != calc.Never {
+		if date.At != 0 && date.At != units.Never {
 			*date = brief.Date{}
 		}
 	}

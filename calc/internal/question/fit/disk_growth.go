@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file judges a cluster and its fixes with disk.growth on top of the simulated logs.
@@ -18,16 +18,16 @@ import (
 // observedGrowth is disk.growth on the disks of an answer. Its methods accept nil, which is no growth.
 type observedGrowth struct {
 	usage.GrowingDisks
-	observed    calc.Bytes // per day, with the part that a retention ends
+	observed    units.Bytes // per day, with the part that a retention ends
 	description *cluster.Description
 	observedOn  int // log directories
 	service     *scenario.Service
 
-	aboveAt, fullAt calc.Millis // when the first disk passes the limit, and when it reaches its ceiling; or Never
-	sizeAt          calc.Millis // when it would be full on Apache Kafka
-	isAtLimit       bool        // that disk is at the limit today, so aboveAt is 0
-	staysAbove      bool        // it is above the limit today, and a change never takes it below
-	fullByDir       []calc.Millis
+	aboveAt, fullAt units.Millis // when the first disk passes the limit, and when it reaches its ceiling; or Never
+	sizeAt          units.Millis // when it would be full on Apache Kafka
+	isAtLimit       bool         // that disk is at the limit today, so aboveAt is 0
+	staysAbove      bool         // it is above the limit today, and a change never takes it below
+	fullByDir       []units.Millis
 	first           [2]usage.Fullest // the disks of aboveAt and fullAt
 	fullest         usage.Case       // the case that the growth makes the worst, without the growth
 	worst           usage.Case       // with it
@@ -46,7 +46,7 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 	g := c.growthOf(daily, disks, today)
 	g.Ceiling, g.service = c.outlook.ceiling, &c.input.Service
 	for _, disk := range disks {
-		full := calc.Never
+		full := units.Never
 		if disk.Size > 0 {
 			way := c.withTodaysRecords(disk)
 			if at := c.lastPassesLimit(g, way); at < g.aboveAt {
@@ -81,11 +81,11 @@ func (c *Cluster) observeGrowth() *observedGrowth {
 }
 
 // lastPassesLimit returns when the growth takes a disk above the limit. If it starts there, and today's records expire, that is the next time.
-func (c *Cluster) lastPassesLimit(g *observedGrowth, way usage.Fullest) calc.Millis {
+func (c *Cluster) lastPassesLimit(g *observedGrowth, way usage.Fullest) units.Millis {
 	mark, span := c.limit().Of(way.Size)+1, c.result.Span
 	if transition := cluster.TransitionOf(c.result); transition != nil && !transition.IsJudged {
 		curve := g.Curve(way, span, len(way.Series), span)
-		if below := slices.IndexFunc(curve, func(b calc.Bytes) bool { return b < mark }); below > 0 {
+		if below := slices.IndexFunc(curve, func(b units.Bytes) bool { return b < mark }); below > 0 {
 			way.Series = slices.Concat(slices.Repeat(way.Series[below:below+1], below), way.Series[below:])
 		}
 	}
@@ -93,9 +93,9 @@ func (c *Cluster) lastPassesLimit(g *observedGrowth, way usage.Fullest) calc.Mil
 }
 
 // growthOn returns a daily growth that has only the disks on which it was observed.
-func (c *Cluster) growthOn(daily calc.Bytes) *observedGrowth {
+func (c *Cluster) growthOn(daily units.Bytes) *observedGrowth {
 	d := c.input.Description
-	g := &observedGrowth{observed: daily, description: d, observedOn: c.Cluster.DirCount(), aboveAt: calc.Never, fullAt: calc.Never, sizeAt: calc.Never}
+	g := &observedGrowth{observed: daily, description: d, observedOn: c.Cluster.DirCount(), aboveAt: units.Never, fullAt: units.Never, sizeAt: units.Never}
 	if delta := cluster.DeltaOf(d); delta != nil {
 		g.observedOn = delta.Start.Dirs
 	}
@@ -107,13 +107,13 @@ func (c *Cluster) growthOn(daily calc.Bytes) *observedGrowth {
 }
 
 // growthOf returns a daily growth on the [outlook.disks], without its dates.
-func (c *Cluster) growthOf(daily calc.Bytes, disks []usage.Fullest, today []calc.Bytes) *observedGrowth {
+func (c *Cluster) growthOf(daily units.Bytes, disks []usage.Fullest, today []units.Bytes) *observedGrowth {
 	d, g := c.input.Description, c.growthOn(daily)
 	delta := cluster.DeltaOf(d)
 	g.DiskGrowth = cluster.DiskGrowth(daily, g.observedOn, d, c.Cluster)
 	g.Simulated = c.result.Horizon
 	if c.isInstance() {
-		g.Explained *= calc.Bytes(c.Cluster.DirCount())
+		g.Explained *= units.Bytes(c.Cluster.DirCount())
 	}
 	switch {
 	case g.Daily < daily: // the rest comes on top of the logs whose rise ends
@@ -132,8 +132,8 @@ func (c *Cluster) growthOf(daily calc.Bytes, disks []usage.Fullest, today []calc
 }
 
 // startFrom lets the observation stand for all that the logs of some disks gain in the simulation.
-func (g *observedGrowth) startFrom(disks []usage.Fullest, today []calc.Bytes) {
-	g.Today = map[usage.DirID]calc.Bytes{}
+func (g *observedGrowth) startFrom(disks []usage.Fullest, today []units.Bytes) {
+	g.Today = map[usage.DirID]units.Bytes{}
 	for i, disk := range disks {
 		g.Today[usage.DirID{Broker: disk.Broker, Path: disk.Path}] = today[i]
 	}
@@ -250,7 +250,7 @@ func (c *Cluster) levelWithoutChange() usage.Case {
 }
 
 // growBar adds the growth to the bar of one of the [outlook.disks], which the simulation fills at some time, or Never.
-func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
+func (c *Cluster) growBar(bar *brief.Bar, i int, full units.Millis) {
 	g := c.growth
 	if g == nil || bar.Size == 0 {
 		return
@@ -264,9 +264,9 @@ func (c *Cluster) growBar(bar *brief.Bar, i int, full calc.Millis) {
 	case bar.Peak >= g.Ceiling.Of(disk.Size) && at < full:
 		bar.Status = brief.Fails
 		bar.Note = brief.FullAt{At: at, Ceiling: g.Ceiling}.Phrase(brief.Words{}).String()
-	case full == calc.Never && bar.Used > 0:
+	case full == units.Never && bar.Used > 0:
 		bar.Note = fmt.Sprintf("%s within %s", format.Share(bar.Peak, bar.SizeAtPeak()), format.Horizon(g.Time))
-	case full == calc.Never && g.Today != nil && bar.Peak > 0:
+	case full == units.Never && g.Today != nil && bar.Peak > 0:
 		bar.Note = fmt.Sprintf("within %s", format.Horizon(g.Time))
 	}
 }
@@ -312,13 +312,13 @@ func (g *observedGrowth) reserve(worst *usage.Case, dir *usage.Part) {
 		return
 	}
 	added := g.AtTodaysRetention().After(g.Time)
-	for _, b := range []*calc.Bytes{&worst.Peak, &dir.Peak, &dir.Others} {
+	for _, b := range []*units.Bytes{&worst.Peak, &dir.Peak, &dir.Others} {
 		*b = intmath.Add(*b, added)
 	}
 }
 
 // lasts returns the time for which a level includes the growth, or 0 if size limits end it before that.
-func (g *observedGrowth) lasts() calc.Millis {
+func (g *observedGrowth) lasts() units.Millis {
 	if g.IsCapped(g.fullest.Fullest) {
 		return 0
 	}

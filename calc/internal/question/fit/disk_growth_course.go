@@ -3,11 +3,11 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file draws disk.growth into the course of the fullest disk.
@@ -21,13 +21,13 @@ func (c *Cluster) CourseOfGrowth() *usage.Course {
 	if c.growth == nil && disk.Failure == usage.NoFailure {
 		disk.Fullest = c.fullestToday()
 	}
-	course := &usage.Course{Span: c.result.Span, Size: disk.Size, Changed: disk.Series, FullAt: calc.Never}
+	course := &usage.Course{Span: c.result.Span, Size: disk.Size, Changed: disk.Series, FullAt: units.Never}
 	course.ChangesNothing = c.Growth().Today != nil || c.EndsGrowth() && !c.differsFromToday()
 	if c.growth == nil {
 		c.drawYoungLogs(course)
 	}
 	_, today := cluster.FullestToday(c.result)
-	course.Today = usage.Start{Used: usage.OnDiskOf(disk.Size, []calc.Bytes{today.Used}, today.Size)[0], Size: disk.Size}
+	course.Today = usage.Start{Used: usage.OnDiskOf(disk.Size, []units.Bytes{today.Used}, today.Size)[0], Size: disk.Size}
 	if delta := cluster.DeltaOf(c.input.Description); delta != nil {
 		course.Today = delta.Start.AsMeasured()
 	}
@@ -48,7 +48,7 @@ func (c *Cluster) drawYoungLogs(course *usage.Course) {
 	course.PeakAt = levelsOffAt(course.Changed, course.Span)
 	course.SettlesAt = course.PeakAt
 	course.AboveAt = usage.FirstAt(course.Changed, c.limit().Of(course.Size)+1, course.Span)
-	if course.AboveAt != calc.Never {
+	if course.AboveAt != units.Never {
 		course.Above = format.Date(course.AboveAt)
 	}
 	if full, fills := c.fullVerdict().Fact.(brief.FillsUp); fills {
@@ -69,11 +69,11 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	span := course.Span
 	end := g.Time
 	// A long retention may fill up later, and the level of the answer includes that.
-	if early := course.Changed[:min(end/span+1, calc.Millis(len(course.Changed)))]; usage.Differ(slices.Max(early), slices.Max(course.Changed)) {
+	if early := course.Changed[:min(end/span+1, units.Millis(len(course.Changed)))]; usage.Differ(slices.Max(early), slices.Max(course.Changed)) {
 		end = usage.FirstAt(course.Changed, slices.Max(course.Changed), span) + span
 	}
 	course.Span = (end + intervals - 1) / intervals
-	curveOf := func(growth usage.GrowingDisks, of usage.Fullest) []calc.Bytes {
+	curveOf := func(growth usage.GrowingDisks, of usage.Fullest) []units.Bytes {
 		return usage.OnDiskOf(course.Size, growth.Curve(of, span, intervals, course.Span), of.Size)
 	}
 	way := disk.Fullest // with today's records, which the case leaves out if they only expire
@@ -96,7 +96,7 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 	}
 	course.Peak = slices.Max(course.Changed)
 	course.PeakAt = usage.FirstAt(course.Changed, course.Peak, course.Span)
-	course.SettlesAt = calc.Never
+	course.SettlesAt = units.Never
 	course.Overshoots = course.Overshoots && usage.Differ(course.Peak, course.Changed[intervals-1])
 	course.IsRough = !course.ChangesNothing && (course.IsRough || course.Undated)
 	course.Undated, course.IsObserved = false, true
@@ -107,7 +107,7 @@ func (c *Cluster) withGrowth(course *usage.Course) *usage.Course {
 }
 
 // dateCourse marks when a course with the growth passes the limit, and when its disk reaches the ceiling. span is that of the simulation.
-func (c *Cluster) dateCourse(course *usage.Course, span, end calc.Millis) {
+func (c *Cluster) dateCourse(course *usage.Course, span, end units.Millis) {
 	disk := c.Deciding()
 	dates := c.growthDates()
 	w := brief.Words{}

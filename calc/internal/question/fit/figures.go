@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the table and the chart of a topic that has a throughput.
@@ -65,7 +66,7 @@ func (t *Topic) roll() (roll explain.Rolls, known bool) {
 	roll.Key = t.Why().MainRollKey()
 	switch roll.Key {
 	case "segment.bytes":
-		roll.After = outcome.TimeFor(log.SegmentBytes, s.MeanBytes(calc.Day), calc.Day)
+		roll.After = outcome.TimeFor(log.SegmentBytes, s.MeanBytes(units.Day), units.Day)
 	case "segment.ms":
 		roll.After = log.SegmentMs
 	default:
@@ -100,19 +101,19 @@ func (t *Topic) addStay(table *layout.Table) {
 }
 
 // chart draws the size of one partition over time, until a while after its steady state has begun.
-func chart(a *calc.Answer, units format.Units) string {
+func chart(a *core.Answer, sizeUnits format.Units) string {
 	const rows, columns = 3, 56
 	until, peak := a.Timeline.Until(), a.Timeline.Peak().Allocated
 	if needed, settles := a.Scenario.SteadyHorizon(); settles && needed < until/2 {
-		until = max(2*needed/calc.Hour*calc.Hour, calc.Hour)
+		until = max(2*needed/units.Hour*units.Hour, units.Hour)
 	}
 	if peak.Bytes == 0 || a.Timeline.Err() != nil {
 		return ""
 	}
 	heights, buckets := make([]int, columns), a.Timeline.Envelope()
 	for i := range heights {
-		from, to := until*calc.Millis(i)/columns, until*calc.Millis(i+1)/columns
-		var size calc.Bytes
+		from, to := until*units.Millis(i)/columns, until*units.Millis(i+1)/columns
+		var size units.Bytes
 		for _, b := range buckets {
 			if from <= b.From && b.To <= to {
 				size = max(size, b.Allocated.High)
@@ -123,7 +124,7 @@ func chart(a *calc.Answer, units format.Units) string {
 		}
 		heights[i] = int(format.Permille(size, peak.Bytes)*8*rows+500) / 1000
 	}
-	text, top := "", units.Size(peak.Bytes)
+	text, top := "", sizeUnits.Size(peak.Bytes)
 	for row := rows - 1; row >= 0; row-- {
 		line := fmt.Sprintf("  %*s ┤", len(top), map[int]string{0: "0", rows - 1: top}[row])
 		for _, height := range heights {

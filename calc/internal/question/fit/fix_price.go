@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -15,13 +15,13 @@ import (
 // This file adds to the effect of a suggestion what it costs beside the disks.
 
 // WithRemoteSegments returns the effect of some settings, followed by the number of remote segments if they multiply it.
-func WithRemoteSegments(effect string, d *cluster.Description, settings []calc.Pair) string {
+func WithRemoteSegments(effect string, d *cluster.Description, settings []core.Pair) string {
 	return brief.Fix{Effect: effect}.WithRemark("; ", remoteSegments(d, settings)).Effect
 }
 
 // remoteSegments returns that number as a clause, or "".
-func remoteSegments(d *cluster.Description, settings []calc.Pair) string {
-	if !slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") }) {
+func remoteSegments(d *cluster.Description, settings []core.Pair) string {
+	if !slices.ContainsFunc(settings, func(p core.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") }) {
 		return ""
 	}
 	var remote outcome.RemoteSegments
@@ -37,16 +37,16 @@ func remoteSegments(d *cluster.Description, settings []calc.Pair) string {
 func RemoteSegmentsAfter(r provider.Request, f provider.Fix) string {
 	var remote outcome.RemoteSegments
 	for i, t := range r.Topics {
-		remote.Add(r.Input(i), 1, reaching(t.Name, append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)))
+		remote.Add(r.Input(i), 1, reaching(t.Name, append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)))
 	}
 	return remote.Clause()
 }
 
 // reaching returns those of some settings that apply to a topic, without its name.
-func reaching(topic string, settings []calc.Pair) (own []calc.Pair) {
+func reaching(topic string, settings []core.Pair) (own []core.Pair) {
 	for _, p := range settings {
 		if name := names.TopicOf(p.Key); name == "" || name == topic {
-			own = append(own, calc.Pair{Key: names.WithoutTopic(p.Key), Value: p.Value})
+			own = append(own, core.Pair{Key: names.WithoutTopic(p.Key), Value: p.Value})
 		}
 	}
 	return own

@@ -3,15 +3,16 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file tells the effect of a change from that of the growth which follows it.
 
 // growth returns the time for which the levels include a growing throughput, or 0.
-func (f FromToday) growth() calc.Millis {
+func (f FromToday) growth() units.Millis {
 	grows := func(t cluster.TopicChange) bool { return throughputGrows(t.Input()) }
 	if f.Way == nil || f.Settles || !slices.ContainsFunc(f.Topics(), grows) {
 		return 0
@@ -19,11 +20,11 @@ func (f FromToday) growth() calc.Millis {
 	return f.Way.Horizon()
 }
 
-func throughputGrows(in calc.Input) bool {
+func throughputGrows(in core.Input) bool {
 	if !in.IsSet("produce.growth") {
 		return false
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	return err != nil || outcome.ThroughputGrows(s)
 }
 

@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -13,6 +13,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file chooses between the two wordings of a lower retention.bytes. It gets a threshold if the largest partition, with its remote
@@ -70,7 +72,7 @@ func SizeLimitOf(before *scenario.Cluster, was *cluster.Topic, after *scenario.C
 
 // ChangeWithoutBaseline returns what the config of a topic does to one that has another today. Only the planned traffic is known, so a
 // measurement or a whole copy must stand for today's partitions, and nothing shows what remote storage has.
-func ChangeWithoutBaseline(s *scenario.Scenario, today calc.LogConfig, d *cluster.Description, t *cluster.Topic) Change {
+func ChangeWithoutBaseline(s *scenario.Scenario, today sim.LogConfig, d *cluster.Description, t *cluster.Topic) Change {
 	c := Change{Effect: effect.OfLogs(today, cluster.LogOf(d, t))}
 	if !c.LosesBy("retention.bytes") || today.RemoteStorage || !today.Delete {
 		return c
@@ -91,7 +93,7 @@ func ChangeWithoutBaseline(s *scenario.Scenario, today calc.LogConfig, d *cluste
 
 // SmallestLimit returns the smallest retention.bytes that gets a threshold, if the writes to a topic without a skew are even. It is 0 if
 // every limit deletes records.
-func SmallestLimit(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic) calc.Bytes {
+func SmallestLimit(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic) units.Bytes {
 	side := sideOf(d, t)
 	side.countAssumed, side.isEven = false, true
 	threshold, isBounded := judgeOf(s).estimate(side.input, side, side)
@@ -102,8 +104,8 @@ func SmallestLimit(s *scenario.Scenario, d *cluster.Description, t *cluster.Topi
 }
 
 // judge judges the size limit of the side after a change. today has the config of the running topic.
-func (j limitJudge) judge(today calc.Input, before, after changedSide) SizeLimit {
-	size, err := calc.ParseBytes(after.input.Get("retention.bytes"))
+func (j limitJudge) judge(today core.Input, before, after changedSide) SizeLimit {
+	size, err := units.ParseBytes(after.input.Get("retention.bytes"))
 	t, isBounded := j.estimate(today, before, after)
 	if isBounded && t.Needs() >= size && t.Basis == brief.WholeCopy {
 		t, isBounded = j.average(today, before, after)
@@ -131,7 +133,7 @@ func (j limitJudge) judge(today calc.Input, before, after changedSide) SizeLimit
 }
 
 // average is [limitJudge.estimate] for the average partition. It is bounded only if nothing but the unknown skew makes a partition larger.
-func (j limitJudge) average(today calc.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
+func (j limitJudge) average(today core.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
 	before.isEven, before.mayBeSkewed = true, false
 	after.isEven, after.mayBeSkewed = true, false
 	t, isBounded = j.estimate(today, before, after)
@@ -141,8 +143,8 @@ func (j limitJudge) average(today calc.Input, before, after changedSide) (t brie
 }
 
 // estimate returns the size of the largest partition on both sides of a change, and its grounds.
-func (j limitJudge) estimate(today calc.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
-	retention, err := calc.ParseMillis(today.Get("retention.ms"))
+func (j limitJudge) estimate(today core.Input, before, after changedSide) (t brief.Threshold, isBounded bool) {
+	retention, err := units.ParseMillis(today.Get("retention.ms"))
 	if err != nil || j.hidesRemote(today, before) || !explainsBothSides(before, after) {
 		return t, false
 	}
@@ -166,7 +168,7 @@ func (j limitJudge) estimate(today calc.Input, before, after changedSide) (t bri
 	}
 	if j.Growth > 0 { // it rises with the throughput
 		growth := intmath.MulDivUp(int64(j.yearOfGrowth(old)), int64(t.Largest), int64(max(oldSize, 1)))
-		t.Grown = intmath.Add(t.Largest, calc.Bytes(growth))
+		t.Grown = intmath.Add(t.Largest, units.Bytes(growth))
 	}
 	t.MayBeFillingUp = hasSteadySize(before) && !j.SteadyToday && j.Growth == 0
 	return t, t.Largest < unboundedSize
@@ -194,7 +196,7 @@ func explainsBothSides(before, after changedSide) bool {
 // hidesRemote reports whether a topic may have remote segments that are not simulated. retention.bytes counts them too.
 //
 // Kafka: RemoteLogManager.buildRetentionSizeData.
-func (j limitJudge) hidesRemote(today calc.Input, t changedSide) bool {
+func (j limitJudge) hidesRemote(today core.Input, t changedSide) bool {
 	// The readers drop the settings of other products with a notice, which does not name the topic.
 	if slices.ContainsFunc(j.notices, func(n inventory.Notice) bool { return snapshot.IsForeignTiering(n.Key) }) {
 		return true
@@ -212,24 +214,24 @@ func (j limitJudge) hidesRemote(today calc.Input, t changedSide) bool {
 }
 
 // usedOnDisk returns what the fullest disk holds today if a topic stands for the data of disk.used, and otherwise 0.
-func (j limitJudge) usedOnDisk(t changedSide) (used calc.Bytes) {
+func (j limitJudge) usedOnDisk(t changedSide) (used units.Bytes) {
 	if t.d == nil || !cluster.IsDiskUsage(t.topic) {
 		return 0
 	}
 	for _, b := range cluster.BrokersOf(t.d).Brokers {
 		for _, dir := range b.Dirs {
-			used = max(used, calc.Bytes(intmath.MulDiv(int64(dir.Size), j.usedShare, scenario.Whole)))
+			used = max(used, units.Bytes(intmath.MulDiv(int64(dir.Size), j.usedShare, scenario.Whole)))
 		}
 	}
 	return used
 }
 
 // yearOfGrowth returns what a partition gains in a year if the replicas of its topic share all of disk.growth evenly.
-func (j limitJudge) yearOfGrowth(p largestPartition) calc.Bytes {
-	onDisk := intmath.Mul(int64(j.Growth), int64(format.Year/calc.Day))
+func (j limitJudge) yearOfGrowth(p largestPartition) units.Bytes {
+	onDisk := intmath.Mul(int64(j.Growth), int64(format.Year/units.Day))
 	if p.d == nil || p.d.BrokersAssumed() || p.basis == brief.WholeCopy || p.basis == brief.UsedOnDisk {
-		return calc.Bytes(onDisk)
+		return units.Bytes(onDisk)
 	}
 	replicas := p.simulated.Partitions() * p.simulated.ReplicationFactor()
-	return calc.Bytes(intmath.MulDivUp(onDisk, min(int64(cluster.BrokersOf(p.d).DirCount()), replicas), replicas))
+	return units.Bytes(intmath.MulDivUp(onDisk, min(int64(cluster.BrokersOf(p.d).DirCount()), replicas), replicas))
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -21,7 +21,7 @@ func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []stri
 		if !slices.Contains(idle, key) {
 			return
 		}
-		setting, _, _ := calc.SettingOf(key)
+		setting, _, _ := core.SettingOf(key)
 		changed = append(changed, key)
 		reasons = append(reasons, brief.Title(setting.Why))
 	}

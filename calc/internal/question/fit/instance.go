@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -13,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file follows the storage of a running instance as one disk. The simulation divides it among brokers.
@@ -56,8 +56,8 @@ func (c *Cluster) hardware(units format.Units) string {
 }
 
 // sumOfDirs returns the simulated usage of all log directories.
-func (c *Cluster) sumOfDirs() []calc.Bytes {
-	sum := make([]calc.Bytes, len(c.result.Dirs[0].High))
+func (c *Cluster) sumOfDirs() []units.Bytes {
+	sum := make([]units.Bytes, len(c.result.Dirs[0].High))
 	for _, dir := range c.result.Dirs {
 		for i, b := range dir.High {
 			sum[i] = intmath.Add(sum[i], b)
@@ -68,11 +68,11 @@ func (c *Cluster) sumOfDirs() []calc.Bytes {
 
 // instance returns the storage, and what it holds today. Its usage leaves out the expired records that wait for the daily cleanup, because the
 // service deletes those sooner before it deletes any others.
-func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
+func (c *Cluster) instance() (all usage.Fullest, today units.Bytes) {
 	if len(c.result.Dirs) == 0 {
 		return all, 0
 	}
-	all.Size, _ = calc.ParseBytes(link.Pairs(c.input.Typed).Get("disk")) // 0 without one
+	all.Size, _ = units.ParseBytes(link.Pairs(c.input.Typed).Get("disk")) // 0 without one
 	all.Series = c.sumOfDirs()
 	for _, b := range cluster.MeasuredByDir(c.result) {
 		today = intmath.Add(today, b)
@@ -82,8 +82,8 @@ func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
 	expired := (slices.Max(late) - slices.Min(late)) / 2 // a measured size is taken to be halfway between two cleanups
 	switch delta := cluster.DeltaOf(c.input.Description); {
 	case delta != nil && !c.ChangesNothing():
-		expired = min(expired, calc.Bytes(intmath.Mul(int64(delta.Start.Swing), int64(delta.Start.Dirs)))) // the logs may also grow
-		day := int(calc.Day/c.result.Span) + 1
+		expired = min(expired, units.Bytes(intmath.Mul(int64(delta.Start.Swing), int64(delta.Start.Dirs)))) // the logs may also grow
+		day := int(units.Day/c.result.Span) + 1
 		for i := range all.Series { // the time of the cleanup is unknown, so each interval has the peak that follows it
 			all.Series[i] = max(slices.Max(all.Series[i:min(i+day, len(all.Series))])-expired, 0)
 		}
@@ -91,7 +91,7 @@ func (c *Cluster) instance() (all usage.Fullest, today calc.Bytes) {
 		if c.StartsSteady(c.input.Description) {
 			today = slices.Max(late) - expired
 		}
-		all.Series = slices.Repeat([]calc.Bytes{today}, len(all.Series))
+		all.Series = slices.Repeat([]units.Bytes{today}, len(all.Series))
 	}
 	all.Peak = slices.Max(all.Series)
 	return all, today
@@ -104,7 +104,7 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 	if cluster.LacksSizes(c.input.Description) || c.differsFromToday() {
 		bar.Used = 0
 	}
-	c.growBar(&bar, 0, calc.Never)
+	c.growBar(&bar, 0, units.Never)
 	highest := intmath.Add(max(slices.Max(c.sumOfDirs()), today), bar.Peak-disk.Peak) // with the growth
 	if c.differsFromToday() {
 		bar.Peak = max(bar.Peak, min(highest, c.earlyCleanup(bar.Size)))
@@ -136,7 +136,7 @@ func (c *Cluster) addInstance(d *brief.Draft) {
 }
 
 // earlyCleanup returns the usage up to which expired records wait for the daily cleanup. That is the last threshold below the ceiling.
-func (c *Cluster) earlyCleanup(size calc.Bytes) (level calc.Bytes) {
+func (c *Cluster) earlyCleanup(size units.Bytes) (level units.Bytes) {
 	for _, g := range c.input.Service.Limits.Thresholds {
 		if g.Percent < c.outlook.ceiling.Percent {
 			level = usage.Ceiling{Percent: g.Percent}.Of(size)
@@ -146,7 +146,7 @@ func (c *Cluster) earlyCleanup(size calc.Bytes) (level calc.Bytes) {
 }
 
 // largerInstance returns the fix that keeps a peak below the limit that the service recommends, or nil.
-func (c *Cluster) largerInstance(peak calc.Bytes) []brief.Fix {
+func (c *Cluster) largerInstance(peak units.Bytes) []brief.Fix {
 	limit := min(c.limit(), brief.Limit(c.input.Service.Limits.UsagePercent*100))
 	size := c.Units.Up(limit.Disk(peak) + 1)
 	if !c.canBuy(size) {

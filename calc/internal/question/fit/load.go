@@ -1,31 +1,32 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads the figures that people multiply by hand from a validated input.
 
 // Record is the average record of a topic.
 type Record struct {
-	Bytes             calc.Bytes // of its key and value, before compression
-	Compressed, Plain int64      // the terms of compression.ratio
+	Bytes             units.Bytes // of its key and value, before compression
+	Compressed, Plain int64       // the terms of compression.ratio
 }
 
 // RecordOf returns the average record of an input.
-func RecordOf(in calc.Input) (r Record) {
-	r.Bytes = calc.Bytes(max(numberIn(in, "record.key"), 0) + max(numberIn(in, "record.value"), 0))
-	ratio, _ := calc.ParseRatio(in.Get("compression.ratio"))
+func RecordOf(in core.Input) (r Record) {
+	r.Bytes = units.Bytes(max(numberIn(in, "record.key"), 0) + max(numberIn(in, "record.value"), 0))
+	ratio, _ := units.ParseRatio(in.Get("compression.ratio"))
 	r.Compressed, r.Plain = ratio.Terms()
 	return r
 }
 
 // Payload returns the compressed size of some records, without Kafka's overhead.
-func (r Record) Payload(records int64) calc.Bytes {
-	return calc.Bytes(intmath.MulDiv(intmath.Mul(records, int64(r.Bytes)), r.Compressed, max(r.Plain, 1)))
+func (r Record) Payload(records int64) units.Bytes {
+	return units.Bytes(intmath.MulDiv(intmath.Mul(records, int64(r.Bytes)), r.Compressed, max(r.Plain, 1)))
 }
 
 // Size formats the size without rounding it, so that a product can be checked by hand.
@@ -45,16 +46,16 @@ func (r Record) Shrinks() string {
 }
 
 // DailyPeakOf returns topic.peak and its length. The rate is zero if it is not set.
-func DailyPeakOf(in calc.Input) (peak calc.Rate, length calc.Millis) {
+func DailyPeakOf(in core.Input) (peak units.Rate, length units.Millis) {
 	if text, given := in.Given("topic.peak"); given {
-		peak, _ = calc.ParseRate(text)
-		length = calc.Millis(numberIn(in, "topic.peak.hours"))
+		peak, _ = units.ParseRate(text)
+		length = units.Millis(numberIn(in, "topic.peak.hours"))
 	}
 	return peak, length
 }
 
 // IncludesPeak reports whether the throughput is the average of the day, and not that outside its peak.
-func IncludesPeak(in calc.Input) bool {
+func IncludesPeak(in core.Input) bool {
 	included, _ := in.KafkaValue("topic.peak.included")
 	return included == "true"
 }

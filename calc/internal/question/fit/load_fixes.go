@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the fixes for a load that ends.
@@ -27,7 +27,7 @@ func (c *Cluster) addLoadFixes(all *diskFixes, change changeSearch, keepsRetenti
 	if all.ofChange != nil || peak.Size == 0 {
 		return
 	}
-	until := (peak.until + calc.Day - 1) / calc.Day * calc.Day
+	until := (peak.until + units.Day - 1) / units.Day * units.Day
 	change.Disks, change.worst = c.Until(until), peak.Case
 	change.today.Peak, change.today.Size = change.Delta.Start.Used, change.Delta.Start.Size
 	fixes, _ := change.fixes()
@@ -41,7 +41,7 @@ func (c *Cluster) addLoadFixes(all *diskFixes, change changeSearch, keepsRetenti
 	}
 }
 
-func throughLoad(fixes []brief.Fix, until calc.Millis) []brief.Fix {
+func throughLoad(fixes []brief.Fix, until units.Millis) []brief.Fix {
 	for i := range fixes {
 		fixes[i] = fixes[i].OnlyThroughLoad(until)
 	}
@@ -85,13 +85,13 @@ func (c changeSearch) shorterRetention(t *cluster.TopicChange) []brief.Fix {
 	w := loadWeight(t.Load())
 	least, most := w.of(int64(kept/deepestCut)), w.of(int64(kept))
 	c.before, c.today = c.Disks, c.worst // the search starts from a guess: that the topic has all data
-	c.today.Peak = calc.Bytes(intmath.MulDiv(int64(c.worst.Peak), least, max(most, 1)))
+	c.today.Peak = units.Bytes(intmath.MulDiv(int64(c.worst.Peak), least, max(most, 1)))
 	fixes := c.mostOf(lever{{c.prefixOf(t.Topic) + key, least, most, w.round}})
 	if fixes == nil {
 		return nil
 	}
 	today := effect.Config{"cleanup.policy": "delete", key: strconv.FormatInt(int64(kept), 10)}
-	shorter, _ := calc.ParseMillis(pairsOf(fixes[0].Settings)[0].Value) // it has just been written
+	shorter, _ := units.ParseMillis(pairsOf(fixes[0].Settings)[0].Value) // it has just been written
 	fixes[0].Change = effect.Of(today, effect.Config{key: strconv.FormatInt(int64(shorter), 10)})
 	if cluster.IsDiskUsage(t.Topic) {
 		fixes[0] = fixes[0].WithRemark(" ", brief.IfAllFollows{}.Phrase(brief.Words{}).String())

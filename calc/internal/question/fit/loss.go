@@ -3,7 +3,6 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -11,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/sim"
 )
 
 // This file says when records are lost: by a failure, or by a change of settings.
@@ -73,7 +73,7 @@ func AtFewestReplicas(d *cluster.Description) []usage.Topic {
 var ReplicationGap = gap.Gap{Missing: "the replication factor", Next: gap.Set("", "replication.factor=N")}
 
 // Deletes says which records a new configuration deletes that the old one retains, or returns "" if there are none.
-func Deletes(old, now calc.LogConfig) string {
+func Deletes(old, now sim.LogConfig) string {
 	if e := effect.OfLogs(old, now); e.Loss == effect.Retained {
 		return advice.LossClause(e)
 	}

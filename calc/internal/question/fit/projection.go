@@ -3,11 +3,11 @@ package fit
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Projected says when the first disk is full, if that is after the horizon. Otherwise fact is nil. fails reports that the
@@ -19,10 +19,10 @@ func (c *Cluster) Projected() (fact brief.Part, fails bool) {
 		return nil, false
 	}
 	_, normal := cluster.FullestDir(r)
-	p := cluster.Project(r, func(size calc.Bytes) calc.Bytes { // it leaves room for the failure that the disks must survive
-		return calc.Bytes(intmath.MulDiv(int64(size), int64(normal), int64(max(c.Worst.Peak, normal, 1))))
+	p := cluster.Project(r, func(size units.Bytes) units.Bytes { // it leaves room for the failure that the disks must survive
+		return units.Bytes(intmath.MulDiv(int64(size), int64(normal), int64(max(c.Worst.Peak, normal, 1))))
 	})
-	if p.Full == calc.Never {
+	if p.Full == units.Never {
 		return nil, false
 	}
 	growing := "the throughput" //text:yes
@@ -39,4 +39,4 @@ func (c *Cluster) Projected() (fact brief.Part, fails bool) {
 }
 
 // Horizon returns the simulated time.
-func (c *Cluster) Horizon() calc.Millis { return c.result.Horizon }
+func (c *Cluster) Horizon() units.Millis { return c.result.Horizon }

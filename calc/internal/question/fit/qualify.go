@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -19,6 +19,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Qualify adds to the draft of any planning question what its topics say about the future and the present, and returns the
@@ -158,12 +159,12 @@ func measuredEntry(s *scenario.Scenario, all *cluster.Description, today usage.F
 }
 
 // ifPeakExceedsAverage returns sentences for a daily peak that alone writes more than the average that includes it, or "".
-func ifPeakExceedsAverage(in calc.Input, t *cluster.Topic) string {
+func ifPeakExceedsAverage(in core.Input, t *cluster.Topic) string {
 	peak, length := DailyPeakOf(in)
 	if peak.Zero() || !IncludesPeak(in) || peak.Records() != t.Produce.Records() {
 		return ""
 	}
-	if !peak.Scaled(int64(length), int64(calc.Day)).Above(t.Produce) {
+	if !peak.Scaled(int64(length), int64(units.Day)).Above(t.Produce) {
 		return ""
 	}
 	return fmt.Sprintf("The daily peak alone writes more than the average of %s, so the other hours count as idle. "+
@@ -199,7 +200,7 @@ func (d Disks) addUnexplained(draft *brief.Draft, topic string, w *usage.Workloa
 }
 
 // MissingUnit returns a sentence about the first bare number among some settings that is too small to be meant, or "".
-func MissingUnit(settings []calc.Pair) string {
+func MissingUnit(settings []core.Pair) string {
 	for _, p := range settings {
 		n, err := strconv.ParseInt(p.Value, 10, 64)
 		key := names.WithoutTopic(p.Key)

@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // OnlyLostReplicas returns the finding that names the reassignment behind a figure for a lost broker. generated is the peak
 // of a disk during the plan of kafka-reassign-partitions.sh --generate, or 0 if it is not known.
-func OnlyLostReplicas(generated, disk calc.Bytes, units format.Units) brief.Entry {
+func OnlyLostReplicas(generated, disk units.Bytes, units format.Units) brief.Entry {
 	if disk == 0 || generated < disk {
 		return brief.Entry{Rank: brief.Detail, Says: brief.Text("The figure for a lost broker assumes that you move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, and can need more space.")}
 	}

@@ -4,10 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds when a retention that is shortened beside a load may return.
@@ -18,9 +19,9 @@ func (c *Cluster) Restore() *brief.Restore {
 	if delta == nil || delta.LoadEnds == 0 {
 		return nil
 	}
-	var old []calc.Pair
+	var old []core.Pair
 	var isAssumed bool
-	replaced, longest := delta.LoadEnds, calc.Day // when the old retention would have deleted the load too, and its longest time
+	replaced, longest := delta.LoadEnds, units.Day // when the old retention would have deleted the load too, and its longest time
 	for _, t := range delta.Topics() {
 		kept := t.Log
 		if t.Deletes() {
@@ -52,17 +53,17 @@ func (c *Cluster) Restore() *brief.Restore {
 }
 
 // oldRetention returns the settings that give a topic today's retention limits.
-func (c *Cluster) oldRetention(t cluster.TopicChange) []calc.Pair {
-	setting := func(key string, old, now int64) calc.Pair {
+func (c *Cluster) oldRetention(t cluster.TopicChange) []core.Pair {
+	setting := func(key string, old, now int64) core.Pair {
 		if old == now {
-			return calc.Pair{}
+			return core.Pair{}
 		}
-		return calc.Pair{Key: c.prefixOf(t.Topic) + key, Value: strconv.FormatInt(old, 10)}
+		return core.Pair{Key: c.prefixOf(t.Topic) + key, Value: strconv.FormatInt(old, 10)}
 	}
-	return slices.DeleteFunc([]calc.Pair{
+	return slices.DeleteFunc([]core.Pair{
 		setting("retention.ms", int64(t.Old.RetentionMs), int64(t.Log.RetentionMs)),
 		setting("retention.bytes", int64(t.Old.RetentionBytes), int64(t.Log.RetentionBytes)),
 		setting("local.retention.ms", int64(t.Old.LocalRetentionMs), int64(t.Log.LocalRetentionMs)),
 		setting("local.retention.bytes", int64(t.Old.LocalRetentionBytes), int64(t.Log.LocalRetentionBytes)),
-	}, func(p calc.Pair) bool { return p.Key == "" })
+	}, func(p core.Pair) bool { return p.Key == "" })
 }

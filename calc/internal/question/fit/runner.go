@@ -1,14 +1,15 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // runWhile returns a runner that is canceled once alive returns false.
 func runWhile(alive func() bool) outcome.Runner {
-	return func(s calc.Scenario) (calc.Answer, bool) {
-		return calc.RunWith(s, func(calc.Millis) bool { return alive() }), alive()
+	return func(s core.Scenario) (core.Answer, bool) {
+		return core.RunWith(s, func(units.Millis) bool { return alive() }), alive()
 	}
 }
 

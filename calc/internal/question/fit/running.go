@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what differs for a cluster whose disks already store data.
@@ -68,7 +68,7 @@ func (c *Cluster) recovers(sizes *usage.Workload, p *usage.Placement) bool {
 	later.Profiles = slices.Clone(sizes.Profiles)
 	for i, profile := range later.Profiles {
 		if profile.High != nil && profile.Cleaning == nil {
-			later.Profiles[i] = usage.NewProfile(profile.High.From(int(calc.Day/sizes.Span) + 1))
+			later.Profiles[i] = usage.NewProfile(profile.High.From(int(units.Day/sizes.Span) + 1))
 		}
 	}
 	worst, err := usage.Evaluate(&later, p).Worst(usage.LogDir, c.Goals.OfDisks().Survive)

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -23,12 +23,12 @@ var update = flag.Bool("update", false, "rewrite "+screensFile+"; commit only th
 // small is the input of every case, unless it sets a key itself or removes it with "key=". Each broker then needs 173 MB.
 const small = "topic.produce=1kB/s retention.ms=2d segment.bytes=4MiB partitions=2 replication.factor=2 brokers=2"
 
-func pairs(settings string) (all []calc.Pair) {
+func pairs(settings string) (all []core.Pair) {
 	for word := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(word, "=")
-		all = slices.DeleteFunc(all, func(p calc.Pair) bool { return p.Key == key })
+		all = slices.DeleteFunc(all, func(p core.Pair) bool { return p.Key == key })
 		if value != "" {
-			all = append(all, calc.Pair{Key: key, Value: strings.ReplaceAll(value, "~", " ")})
+			all = append(all, core.Pair{Key: key, Value: strings.ReplaceAll(value, "~", " ")})
 		}
 	}
 	return all
@@ -41,7 +41,7 @@ func ask(t *testing.T, line string) *answer.Answer {
 	in := answer.Input{Settings: pairs(small + " " + settings)}
 	var listed []byte
 	for _, p := range in.Settings {
-		if topic, _, named := strings.Cut(p.Key, ":"); named && topic != calc.MetadataTopicName && !slices.Contains(in.Topics, topic) {
+		if topic, _, named := strings.Cut(p.Key, ":"); named && topic != core.MetadataTopicName && !slices.Contains(in.Topics, topic) {
 			in.Topics = append(in.Topics, topic)
 			listed = fmt.Appendf(listed, "Topic: %s\tPartitionCount: 2\tReplicationFactor: 2\tConfigs:\n", topic)
 		}

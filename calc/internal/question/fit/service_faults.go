@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/render"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the faults of topics at a managed service, whose defaults and options change their settings.
@@ -82,8 +83,8 @@ func AddDefaultLimit(d *brief.Draft, r *provider.Request, topic string) {
 
 // IsCutBySize reports whether retention.bytes deletes records before the retention time ends. written reports that the topic has a
 // known throughput.
-func IsCutBySize(in calc.Input, written bool) bool {
-	s, err := calc.NewScenario(in)
+func IsCutBySize(in core.Input, written bool) bool {
+	s, err := core.NewScenario(in)
 	if err != nil { // every question reports that itself
 		return false
 	}
@@ -98,11 +99,11 @@ func SizeLimitGap(topic string) gap.Gap {
 }
 
 // shortRetention finds a retention.ms below the option keep, and a default size limit for a topic without a throughput.
-func shortRetention(t Suspect, keep calc.Millis) (entry brief.Entry, found bool) {
+func shortRetention(t Suspect, keep units.Millis) (entry brief.Entry, found bool) {
 	if t.AnyTime {
 		return entry, false
 	}
-	s, err := calc.NewScenario(t.Input)
+	s, err := core.NewScenario(t.Input)
 	if err != nil { // a verdict reports it
 		return entry, false
 	}
@@ -112,7 +113,7 @@ func shortRetention(t Suspect, keep calc.Millis) (entry brief.Entry, found bool)
 		cut := brief.CutShort{Topic: topicWords(t.Name), Kept: log.RetentionMs, Wanted: keep, ByTime: true}
 		return brief.Entry{Rank: brief.Loss, Clause: brief.KeptOnly{Kept: cut.Kept, Wanted: keep}, Says: cut}, true
 	case t.LimitOrigin == scenario.Inherited && log.RetentionBytes >= 0 && !t.Input.HasThroughput():
-		rate := calc.ByteRate(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(max(log.RetentionMs, 1))))
+		rate := units.ByteRate(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(max(log.RetentionMs, 1))))
 		open := brief.MayCutShort{Topic: topicWords(t.Name), Wanted: log.RetentionMs, Limit: log.RetentionBytes, Rate: rate}
 		return brief.Entry{Rank: brief.Warning, Causes: []brief.Part{open}}, true
 	}
@@ -126,7 +127,7 @@ func addLossOfAll(d *brief.Draft, r provider.Request, rows []provider.Row) {
 			continue
 		}
 		moved := provider.Request{Service: row.Service, Topics: r.Topics}
-		for _, p := range append(r.Given(), calc.Pair{Key: "plan", Value: row.Verdict.Plan}) {
+		for _, p := range append(r.Given(), core.Pair{Key: "plan", Value: row.Verdict.Plan}) {
 			_ = moved.Set(p.Key, p.Value) // an option that this service does not have changes no default
 		}
 		if losses := Losses(suspectsAt(&moved), d.Units); losses != nil {
@@ -137,10 +138,10 @@ func addLossOfAll(d *brief.Draft, r provider.Request, rows []provider.Row) {
 }
 
 // keepOf returns the option keep if it applies to a topic, or else 0. It applies to the topic without a name if there is one.
-func keepOf(r *provider.Request, t *provider.Topic) calc.Millis {
+func keepOf(r *provider.Request, t *provider.Topic) units.Millis {
 	if t.Name != "" && r.Topics[0].Name == "" {
 		return 0
 	}
-	keep, _ := calc.ParseMillis(link.Pairs(r.Given()).Get("keep")) // an invalid value is reported elsewhere
+	keep, _ := units.ParseMillis(link.Pairs(r.Given()).Get("keep")) // an invalid value is reported elsewhere
 	return keep
 }

@@ -4,10 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says for how long the size limits keep records after a fix for a service. A limit is per partition, so that time also
@@ -19,7 +20,7 @@ func cutOf(r *provider.Request, topic int) *brief.CutShort {
 	if !r.Topics[topic].Config.IsSet("retention.ms") || !in.HasThroughput() {
 		return nil
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	if err != nil { // a verdict reports it
 		return nil
 	}
@@ -39,11 +40,11 @@ func CutsRetention(r *provider.Request) bool {
 // KeptAfter returns the time that a fix leaves to the first topic that it changes, and that then misses its retention time. kept is nil if
 // there is no such topic. shorter reports that the topic has kept its records for longer without the fix.
 func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter bool) {
-	decidesTime := func(p calc.Pair) bool {
+	decidesTime := func(p core.Pair) bool {
 		return strings.HasSuffix(p.Key, "partitions") || strings.HasSuffix(p.Key, "retention.bytes")
 	}
 	changed := r
-	if !decidesTime(calc.Pair{Key: f.Key}) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
+	if !decidesTime(core.Pair{Key: f.Key}) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
 		return nil, false
 	}
 	for i := range r.Topics {
@@ -117,7 +118,7 @@ func cutByDefault(r *provider.Request, topic int) *brief.CutShort {
 
 // SetsUnreachedLimit reports whether a fix only sets a size limit that no partition reaches at its throughput.
 func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
-	size, err := calc.ParseBytes(f.Value)
+	size, err := units.ParseBytes(f.Value)
 	if err != nil || len(f.Also)+len(f.Unset) > 0 {
 		return false
 	}

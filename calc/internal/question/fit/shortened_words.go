@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -11,18 +11,19 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // AddTo says what is deleted, and what the disks hold until then. A draft gets one [Cut]. disk is that of one broker. It and brokers are 0
 // if they are unknown.
-func (c Cut) AddTo(d *brief.Draft, brokers int, disk calc.Bytes) {
+func (c Cut) AddTo(d *brief.Draft, brokers int, disk units.Bytes) {
 	d.Shortened, d.ShortenedTo = c.Settings()
 	c = c.Worded()
 	var meanwhile brief.Part
 	if c.Shrinks() {
 		today := brief.StoredToday{Bytes: c.stored}
 		if brokers > 0 {
-			today.PerBroker = today.Bytes / calc.Bytes(brokers)
+			today.PerBroker = today.Bytes / units.Bytes(brokers)
 			today.Exceeds = disk > 0 && today.PerBroker > disk
 		}
 		meanwhile = today
@@ -129,14 +130,14 @@ func (c Cut) together() (all Change) {
 // alert returns what some topics lose. It needs no names if they are all of the baseline's topics.
 func (c Cut) alert(losses []TopicCut) brief.Part {
 	var names changes.Names
-	var ages []calc.Millis // beyond which each loses records; negative unless the retention time alone decides that
+	var ages []units.Millis // beyond which each loses records; negative unless the retention time alone decides that
 	var hasUnnamed, isCertain bool
 	for _, t := range losses {
 		age := t.Retention
 		if t.Without("retention.ms").Loss == effect.Retained {
-			age = calc.Unlimited
+			age = units.Unlimited
 		}
-		names = append(names, calc.Printable(t.Name))
+		names = append(names, core.Printable(t.Name))
 		ages = append(ages, age)
 		isCertain = isCertain || age < 0 || !cluster.RetentionAssumed(t.Topic)
 		hasUnnamed = hasUnnamed || cluster.IsDiskUsage(t.Topic) || t.Name == cluster.DefaultTopic

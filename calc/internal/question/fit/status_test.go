@@ -7,12 +7,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // askTyped is [ask] without a file or further settings. service may be empty.
@@ -78,9 +78,9 @@ func TestASizeLimitDependsOnTheBroker(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	const limited = "retention.bytes=1GiB partitions=1 replication.factor=3 brokers=3 disk=10TB "
-	for settings, want := range map[string]calc.Bytes{
-		"preallocate=true":                         2*calc.GiB + 20*calc.MiB,
-		"preallocate=true disk.sparse.files=false": 3*calc.GiB + 20*calc.MiB,
+	for settings, want := range map[string]units.Bytes{
+		"preallocate=true":                         2*units.GiB + 20*units.MiB,
+		"preallocate=true disk.sparse.files=false": 3*units.GiB + 20*units.MiB,
 	} {
 		assert.Equal(t, want, askTyped(t, answer.Cluster{}, "", limited+settings).Fullest.Peak, settings)
 		assert.Equal(t, want, askTyped(t, answer.Partition{}, "", limited+settings).Brief().Bars[0].Peak, settings)

@@ -1,14 +1,14 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // stay is the longest time for which a topic keeps a record, beside its retention time.
-type stay struct{ longest, retention calc.Millis }
+type stay struct{ longest, retention units.Millis }
 
 func (s stay) Phrase(w brief.Words) brief.Phrase {
 	longest, retention := explain.Age(s.longest), explain.Age(s.retention)

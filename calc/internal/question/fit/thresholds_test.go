@@ -8,19 +8,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestStatusTurnsAtTheExactByte(t *testing.T) {
 	t.Parallel()
 	for _, question := range []string{"simulate", "cluster"} {
 		peak := ask(t, question+" disk=1GB").Fullest.Peak
-		for disk, want := range map[calc.Bytes]string{peak * 2: "ok", peak*2 - 1: "tight", peak + 1: "tight", peak - 1: "fails"} {
+		for disk, want := range map[units.Bytes]string{peak * 2: "ok", peak*2 - 1: "tight", peak + 1: "tight", peak - 1: "fails"} {
 			a := ask(t, fmt.Sprintf("%s max.disk.usage=50%% disk=%dB", question, disk))
 			assert.Equal(t, want, a.Brief().Status, "%s: %d of %d", question, peak, disk)
 			assert.Equal(t, want == "fails", a.Status == answer.Fails)
@@ -166,5 +166,5 @@ func TestAFailureOfKafkaFailsOnAnyDisk(t *testing.T) {
 		assert.Equal(t, answer.Fails, a.Status, disks)
 	}
 	// A check does not use fetch.batches, so its simulation must not end there.
-	assert.Greater(t, ask(t, "apache-kafka disk=1TB"+fullIndex).Fullest.Peak, calc.Bytes(3_600_000))
+	assert.Greater(t, ask(t, "apache-kafka disk=1TB"+fullIndex).Fullest.Peak, units.Bytes(3_600_000))
 }

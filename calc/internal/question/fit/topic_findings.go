@@ -3,7 +3,6 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -11,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file adds what the simulation of one topic shows below the headline: its cause and its findings.
@@ -64,7 +64,7 @@ func (t *Topic) causes(answer *why.Answer) []brief.Part {
 	switch err := t.answer.Timeline.Err(); {
 	case err != nil:
 		return []brief.Part{brief.Text(format.Sentence(err.Error()))}
-	case t.Worst.Failure != usage.NoFailure && t.fullAt() == calc.Never && t.isTooFull():
+	case t.Worst.Failure != usage.NoFailure && t.fullAt() == units.Never && t.isTooFull():
 		return []brief.Part{lostCause(t.placed.Evaluation, t.Worst)}
 	case !t.input.HasThroughput():
 		return nil
@@ -103,7 +103,7 @@ func (t *Topic) isBesideChange(f *why.Finding) bool {
 func (t *Topic) isMinor(f *why.Finding, causes []brief.Part) bool {
 	_, hasLargeSegments := f.Fault.(explain.SegmentAboveLimit)
 	switch {
-	case f.CountsFiles() && (t.fullAt() != calc.Never && t.Why().Endless() || t.Why().AssumesKeys()): // no log gets that far
+	case f.CountsFiles() && (t.fullAt() != units.Never && t.Why().Endless() || t.Why().AssumesKeys()): // no log gets that far
 	case t.Worst.Size > 0 && f.RepeatsGrowth():
 	case f.IsAboveLimit() && (t.hasVolume() || !f.Warn): // the table has the figure, or the excess is small
 	case hasLargeSegments && slices.ContainsFunc(causes, blamesSegments):

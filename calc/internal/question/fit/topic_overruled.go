@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -25,7 +25,7 @@ func OverruledBy(service *provider.Service) string {
 }
 
 // WithoutImitation returns the topic's settings without those that only imitate the cleanup of its service. No customer can set them.
-func (t *Topic) WithoutImitation(in calc.Input) calc.Input {
+func (t *Topic) WithoutImitation(in core.Input) core.Input {
 	if t.Scenario == nil || t.Offer() == nil || !t.Offer().Cleans || t.KafkaDefaults || t.answer.Scenario.Log().Compact {
 		return in
 	}

@@ -1,7 +1,7 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -9,10 +9,10 @@ import (
 )
 
 // ToTry returns the steps for trying some settings on the topics whose throughput is inferred from their size.
-func ToTry(d *cluster.Description, settings []calc.Pair, units format.Units) (steps []brief.Step) {
+func ToTry(d *cluster.Description, settings []core.Pair, units format.Units) (steps []brief.Step) {
 	for _, p := range settings {
 		name, key, isNamed := names.CutTopic(p.Key)
-		if row, _, known := calc.SettingOf(key); !known || row.Own {
+		if row, _, known := core.SettingOf(key); !known || row.Own {
 			continue // hardware does not explain a size
 		}
 		for i := range d.Topics {

@@ -3,14 +3,15 @@ package fit
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // typedGrowth returns the produce.growth of a validated input in the user's period, such as "45 % per year".
-func typedGrowth(in calc.Input) string {
+func typedGrowth(in core.Input) string {
 	text, _ := in.Given("produce.growth")
 	f, _ := figure.Parse(text, figure.Context{Want: figure.Growth})
 	growth, period := f.GrowthAsTyped()
@@ -27,5 +28,5 @@ func typedGrowth(in calc.Input) string {
 	case "year":
 		return fmt.Sprintf("%s per year", share)
 	}
-	return fmt.Sprintf("%s every %s", share, format.SpellOut(format.Duration(calc.Millis(f.Period))))
+	return fmt.Sprintf("%s every %s", share, format.SpellOut(format.Duration(units.Millis(f.Period))))
 }

@@ -4,22 +4,22 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what an answer makes of the rest: today's data that the throughput and the settings do not explain.
 
 // restGap is the gap of an answer that includes the rest of some topics.
 func restGap(d *cluster.Description, topics []*cluster.Topic) gap.Gap {
-	var rest, stored calc.Bytes
+	var rest, stored units.Bytes
 	for _, t := range topics {
 		size := cluster.SizeOf(t)
-		rest = intmath.Add(rest, calc.Bytes(intmath.Mul(int64(size.Rest()), size.Replicas)))
+		rest = intmath.Add(rest, units.Bytes(intmath.Mul(int64(size.Rest()), size.Replicas)))
 		stored = intmath.Add(stored, size.AllReplicas())
 	}
 	share, subject := format.Share(stored-rest, stored), cluster.InWords(d, cluster.NamesOf(topics)...)

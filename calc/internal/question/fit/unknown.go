@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -12,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what holds for a cluster whatever its missing throughputs and keys are.
@@ -120,11 +120,11 @@ func TopicKeysGap(name string, several bool) brief.Open {
 
 // mostOfNewKeys returns what the compacted topics without a key count receive in the year after an assumed horizon. It is 0 unless
 // they are all running at a measured throughput.
-func (c *Cluster) mostOfNewKeys() (most calc.Bytes) {
+func (c *Cluster) mostOfNewKeys() (most units.Bytes) {
 	all, observed := c.input.Description, cluster.Observed(c.Inventory)
-	var later calc.Millis
+	var later units.Millis
 	if !cluster.HorizonChosen(all) {
-		later = 365 * calc.Day
+		later = 365 * units.Day
 	}
 	for i := range all.Topics {
 		t := &all.Topics[i]
@@ -176,12 +176,12 @@ func AddStillGrowing(d *brief.Draft) {
 }
 
 // horizonOf returns the simulated time of a draft. specified may be 0.
-func horizonOf(d *brief.Draft, specified calc.Millis) calc.Millis {
+func horizonOf(d *brief.Draft, specified units.Millis) units.Millis {
 	for _, a := range d.Assumed {
 		if a.Key == "horizon" {
-			chosen, _ := calc.ParseMillis(a.Value) // the simulation has written it
+			chosen, _ := units.ParseMillis(a.Value) // the simulation has written it
 			return chosen
 		}
 	}
-	return cmp.Or(specified, 30*calc.Day)
+	return cmp.Or(specified, 30*units.Day)
 }

@@ -3,12 +3,13 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // AddUnknownRetention keeps a default from deciding whether running topics fit, if no file shows their retention time. Disks fail
@@ -31,7 +32,7 @@ func AddUnknownRetention(d *brief.Draft, all *cluster.Description, survive usage
 	entry := brief.Entry{Rank: brief.Cause, Causes: []brief.Part{assumed}, Refutes: brief.ItsCause | brief.ItsFindings | brief.ItsFixes}
 	entry.Holds.Fact = brief.FitsToday{}
 	if len(d.Gaps) == 1 && survive == usage.NoFailure { // any other gap may shorten the time
-		if room := roomWithoutRetention(all, topics, progress); 0 < room && room < calc.Never {
+		if room := roomWithoutRetention(all, topics, progress); 0 < room && room < units.Never {
 			entry.Holds.Fact = brief.RoomFor(room)
 		}
 	}
@@ -44,7 +45,7 @@ func fitsAtTodaysSize(all *cluster.Description, topics []int, survive usage.Fail
 	if err != nil {
 		return false
 	}
-	present := map[string][]calc.Bytes{}
+	present := map[string][]units.Bytes{}
 	for _, i := range topics {
 		present[all.Topics[i].Name] = all.Topics[i].Present
 	}
@@ -63,12 +64,12 @@ func fitsAtTodaysSize(all *cluster.Description, topics []int, survive usage.Fail
 }
 
 // roomWithoutRetention returns when the first disk is full if some topics have no retention time. It is 0 if that is unknown.
-func roomWithoutRetention(all *cluster.Description, topics []int, progress func(done, all int) bool) calc.Millis {
+func roomWithoutRetention(all *cluster.Description, topics []int, progress func(done, all int) bool) units.Millis {
 	endless := *all
 	endless.Topics = slices.Clone(all.Topics)
 	for _, i := range topics {
 		t := &endless.Topics[i]
-		t.Settings = append(slices.Clip(t.Settings), calc.Pair{Key: "retention.ms", Value: "-1"})
+		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "retention.ms", Value: "-1"})
 	}
 	r, err := cluster.RunWorst(&endless, 0, progress)
 	if err != nil {

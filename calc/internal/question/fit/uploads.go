@@ -3,13 +3,14 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Uploads is a broker whose partitions exceed its upload quota together, which no simulation shows.
@@ -48,7 +49,7 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 		d.Transition.Settles = false
 	}
 	fact := explain.OverQuota{Led: u.Rate, Allowed: u.Allowed(), Lasting: u.Lasting}
-	quota := d.Units.SettingUp(outcome.Times(calc.Bytes(u.Busiest), 2)) // with room to catch up after an outage
+	quota := d.Units.SettingUp(outcome.Times(units.Bytes(u.Busiest), 2)) // with room to catch up after an outage
 	entry := brief.Entry{
 		Rank: brief.Risk, Status: u.status, Says: fact,
 		Fixes: []brief.Fix{{Settings: []string{upload.QuotaKey + "=" + quota}, Effect: explain.UploadsKeepUp}},
@@ -74,8 +75,8 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 
 // slowsUploads reports whether a change of a topic's segments leaves a broker behind with its uploads. Kafka lets one segment through
 // whatever the quota, so smaller segments can do that.
-func (d Disks) slowsUploads(name string, in calc.Input, change []calc.Pair) bool {
-	rolls := func(p calc.Pair) bool { return p.Key == "segment.bytes" || p.Key == "segment.ms" }
+func (d Disks) slowsUploads(name string, in core.Input, change []core.Pair) bool {
+	rolls := func(p core.Pair) bool { return p.Key == "segment.bytes" || p.Key == "segment.ms" }
 	if !in.IsSet(upload.QuotaKey) || !slices.ContainsFunc(change, rolls) {
 		return false
 	}

@@ -1,11 +1,11 @@
 package fit
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file qualifies an answer that counts on less of the data of disk.used.
@@ -61,7 +61,7 @@ func (c *Cluster) withoutFailure() (normal usage.Case) {
 }
 
 // peakIfUsedSpaceStays returns the peak of the fullest disk if the data of disk.used keeps today's size. It is 0 unless that is higher.
-func peakIfUsedSpaceStays(today, changed *cluster.Description, e *usage.Evaluation, worst usage.Case) (_ calc.Bytes, isHigher bool) {
+func peakIfUsedSpaceStays(today, changed *cluster.Description, e *usage.Evaluation, worst usage.Case) (_ units.Bytes, isHigher bool) {
 	if worst.Size == 0 || cluster.DiskUsageOf(changed) == nil || changed.RestReading() == cluster.RestFollows || !cluster.ShrinksUsedSpace(today, changed) {
 		return 0, false
 	}
@@ -69,34 +69,34 @@ func peakIfUsedSpaceStays(today, changed *cluster.Description, e *usage.Evaluati
 	if freed <= 0 { // the change grows that data
 		return 0, false
 	}
-	share := calc.Bytes(intmath.MulDiv(int64(freed), int64(worst.Size), int64(max(capacityAfter(worst.Failure, e.Cluster, worst.Size), 1))))
+	share := units.Bytes(intmath.MulDiv(int64(freed), int64(worst.Size), int64(max(capacityAfter(worst.Failure, e.Cluster, worst.Size), 1))))
 	return intmath.Add(worst.Peak, share), true
 }
 
 // peakOf returns the peaks of all replicas of a topic.
-func peakOf(w *usage.Workload, name string) (sum calc.Bytes) {
+func peakOf(w *usage.Workload, name string) (sum units.Bytes) {
 	for _, t := range w.Topics {
 		if t.Name != name {
 			continue
 		}
 		for partition, profile := range t.Profiles {
-			sum = intmath.Add(sum, calc.Bytes(intmath.Mul(int64(w.Profiles[profile].Peak), int64(t.Replicas(partition)))))
+			sum = intmath.Add(sum, units.Bytes(intmath.Mul(int64(w.Profiles[profile].Peak), int64(t.Replicas(partition)))))
 		}
 	}
 	return sum
 }
 
 // capacityAfter returns the size of all disks that remain after a failure. Disks without a size of their own have the given one.
-func capacityAfter(f usage.Failure, on usage.Cluster, size calc.Bytes) calc.Bytes {
+func capacityAfter(f usage.Failure, on usage.Cluster, size units.Bytes) units.Bytes {
 	all := int64(on.Capacity())
 	if all == 0 {
 		all = intmath.Mul(int64(size), int64(on.DirCount()))
 	}
 	parts := map[usage.Failure]int64{usage.BrokerLost: int64(len(on.Brokers)), usage.RackLost: int64(len(on.Racks()))}[f]
 	if parts < 2 {
-		return calc.Bytes(all)
+		return units.Bytes(all)
 	}
-	return calc.Bytes(intmath.MulDiv(all, parts-1, parts))
+	return units.Bytes(intmath.MulDiv(all, parts-1, parts))
 }
 
 // ShrinksUsedSpace is [cluster.ShrinksUsedSpace] for the new side of a comparison.

@@ -1,7 +1,7 @@
 package remedy
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the fixes for a topic without a throughput. Each is simulated at the throughput that reaches its bound.
@@ -24,7 +25,7 @@ type bound struct {
 	holds   func(*Trial) bool
 }
 
-func (v *verifier) attemptAtBound(settings []calc.Pair, b *bound) *Fix {
+func (v *verifier) attemptAtBound(settings []core.Pair, b *bound) *Fix {
 	change, changed := v.apply(settings)
 	if change == nil {
 		return nil
@@ -50,7 +51,7 @@ func (s *Search) hasOnlyBounds() bool {
 }
 
 // atBound returns an option with smaller segments. Under a size limit, they can delete records within the retention time.
-func (s *Search) atBound(setting calc.Pair, b *bound) []Option {
+func (s *Search) atBound(setting core.Pair, b *bound) []Option {
 	o := either(setting)
 	o.bound = b
 	if s.Log.RetentionBytes >= 0 && !s.Log.TieredCopy() {
@@ -61,9 +62,9 @@ func (s *Search) atBound(setting calc.Pair, b *bound) []Option {
 
 // LowerAgeBound rolls segments sooner, so that a quiet partition keeps its records for less time.
 func LowerAgeBound(s *Search) []Option {
-	const shortest = calc.Minute // shorter ones cause too many files
+	const shortest = units.Minute // shorter ones cause too many files
 	ages, _ := limit.AgesOf(s.Simulated.Scenario, s.Log)
-	if !s.hasOnlyBounds() || ages.Merged || ages.Retention < 10*calc.Second || ages.Segment <= max(ages.Retention/4, ages.Check, shortest) {
+	if !s.hasOnlyBounds() || ages.Merged || ages.Retention < 10*units.Second || ages.Segment <= max(ages.Retention/4, ages.Check, shortest) {
 		return nil
 	}
 	log := s.Log
@@ -79,12 +80,12 @@ func LowerAgeBound(s *Search) []Option {
 // LowerSizeBound proposes segments of an eighth of the size limit, if they are larger than it.
 func LowerSizeBound(s *Search) []Option {
 	log, local := s.Log, outcome.LocalRetention(s.Log)
-	if !s.hasOnlyBounds() || log.Compact || log.SegmentBytes <= local.Bytes || local.Bytes < 8*calc.MiB {
+	if !s.hasOnlyBounds() || log.Compact || log.SegmentBytes <= local.Bytes || local.Bytes < 8*units.MiB {
 		return nil
 	}
 	log.SegmentBytes = s.powerOfTwo("segment.bytes", local.Bytes/8)
 	replica, _ := outcome.ReplicaAtLimit(s.Simulated.Scenario, log)
-	within := calc.Hour
+	within := units.Hour
 	if limit.Expires(log) {
 		within = min(within, local.Ms/2)
 	}

@@ -3,45 +3,47 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the candidates for compacted topics.
 
-func (s *Search) cleanerOn() []calc.Pair {
+func (s *Search) cleanerOn() []core.Pair {
 	enable := set("log.cleaner.enable", "true")
 	if key := s.CleanerKey(); key != enable.Key {
-		return []calc.Pair{set(key, "1"), enable}
+		return []core.Pair{set(key, "1"), enable}
 	}
-	return []calc.Pair{enable}
+	return []core.Pair{enable}
 }
 
 // EnableCleaner starts the log cleaner, which deletes the older values of each key.
 func EnableCleaner(s *Search) []Option {
-	return []Option{{attempts: [][]calc.Pair{s.cleanerOn()}, needsSpace: true, loss: effect.Retained}}
+	return []Option{{attempts: [][]core.Pair{s.cleanerOn()}, needsSpace: true, loss: effect.Retained}}
 }
 
 // cleanSooner tries to fit a compacted replica into some room. The last record of each key stays.
-func (s *Search) cleanSooner(room calc.Bytes) (o Option) {
-	var base []calc.Pair
+func (s *Search) cleanSooner(room units.Bytes) (o Option) {
+	var base []core.Pair
 	if k, _ := s.Simulated.Scenario.Compaction(); !k.Enabled {
 		base = s.cleanerOn()
-		o = Option{attempts: [][]calc.Pair{base}, loss: effect.Retained}
+		o = Option{attempts: [][]core.Pair{base}, loss: effect.Retained}
 	}
 	if outcome.KeysAssumed(s.Simulated) {
 		return o // cleaning sooner cannot be seen to help
 	}
-	settings := []calc.Pair{s.smallerSegments(room / 16)}
-	if s.Log.MinCleanableRatio > calc.WholeRatio/5 {
+	settings := []core.Pair{s.smallerSegments(room / 16)}
+	if s.Log.MinCleanableRatio > sim.WholeRatio/5 {
 		settings = append(settings, set("min.cleanable.dirty.ratio", "0.2"))
 	}
 	if segment, _ := s.LargestSegment(); s.Peak.Log.Bytes > 4*segment { // most of the log is in rolled segments
 		slices.Reverse(settings)
 	}
-	settings = append(settings, shorterTime("file.delete.delay.ms", s.Log.FileDeleteDelayMs, 10*calc.Second))
+	settings = append(settings, shorterTime("file.delete.delay.ms", s.Log.FileDeleteDelayMs, 10*units.Second))
 	o.attempts = append(o.attempts, cumulative(settings, base...)...)
 	return o
 }
@@ -51,26 +53,26 @@ func DeleteCompactedOnTime(s *Search) []Option {
 	limit := s.Log.RetentionMs
 	roll := s.rollFor(limit)
 	// Segments that fill within a fraction of the retention time leave no room for merging across it.
-	var small calc.Pair
+	var small core.Pair
 	if size := s.powerOfTwo("segment.bytes", s.Simulated.Scenario.MeanBytes(limit/10)); size < s.Log.SegmentBytes {
 		small = set("segment.bytes", size.Text())
 	}
 	o := Option{attempts: cumulative(s.lessDelay(s.Overstay())), needsSpace: true}
 	// Segments that expire before they may be cleaned are never merged.
-	o.attempts = append(o.attempts, []calc.Pair{small}, []calc.Pair{roll, set("min.compaction.lag.ms", limit.Text())})
+	o.attempts = append(o.attempts, []core.Pair{small}, []core.Pair{roll, set("min.compaction.lag.ms", limit.Text())})
 	return []Option{o}
 }
 
 // CompactSooner rolls the active segment sooner.
 func CompactSooner(s *Search) []Option {
 	k, stats, _ := s.Cleaner()
-	want := min(outcome.TimeFor(k.LiveBytes, s.Simulated.Scenario.MeanBytes(calc.Day), calc.Day), stats.LongestActive/2, calc.Day)
-	var fixes []calc.Pair
-	for _, to := range []calc.Millis{max(want, calc.Hour), calc.Hour, 10 * calc.Minute} {
+	want := min(outcome.TimeFor(k.LiveBytes, s.Simulated.Scenario.MeanBytes(units.Day), units.Day), stats.LongestActive/2, units.Day)
+	var fixes []core.Pair
+	for _, to := range []units.Millis{max(want, units.Hour), units.Hour, 10 * units.Minute} {
 		fixes = append(fixes, shorterTime("segment.ms", s.Log.SegmentMs, to))
 	}
 	smaller := set("segment.bytes", s.powerOfTwo("segment.bytes", max(k.LiveBytes, outcome.LargeActive)).Text())
-	if s.LongestRollKey() == "segment.bytes" && stats.LongestActive <= 2*calc.Hour {
+	if s.LongestRollKey() == "segment.bytes" && stats.LongestActive <= 2*units.Hour {
 		fixes = slices.Insert(fixes, 0, smaller)
 	}
 	return []Option{either(slices.Compact(fixes)...)}
@@ -79,7 +81,7 @@ func CompactSooner(s *Search) []Option {
 // RemoveTombstones limits the time between two cleanings.
 func RemoveTombstones(s *Search) []Option {
 	const key = "max.compaction.lag.ms"
-	tolerated := max(s.Log.DeleteRetentionMs, calc.Hour)
+	tolerated := max(s.Log.DeleteRetentionMs, units.Hour)
 	return []Option{either(shorterTime(key, s.Log.MaxCompactionLagMs, tolerated/3), shorterTime(key, s.Log.MaxCompactionLagMs, tolerated/8))}
 }
 
@@ -88,10 +90,10 @@ func LargerDedupeBuffer(s *Search) []Option {
 	k, _, _ := s.Cleaner()
 	// One cleaning maps at most all keys, and at most all dirty records.
 	keys := intmath.MulDiv(int64(s.Peak.Log.Bytes), 1000, max(s.Simulated.Scenario.Batch().MilliBytesPerRecord, 1))
-	if k.Distribution != calc.UniqueKeys {
+	if k.Distribution != sim.UniqueKeys {
 		keys = min(keys, k.Keys)
 	}
-	var fixes []calc.Pair
+	var fixes []core.Pair
 	for _, n := range []int64{keys / 2, keys + 1} {
 		if n > k.MapKeys {
 			fixes = append(fixes, set("log.cleaner.dedupe.buffer.size", s.roundUp(k.DedupeBufferFor(n))))

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the candidates for a disk that is too full.
@@ -30,7 +31,7 @@ func MakeRoom(s *Search) []Option {
 }
 
 // storeLess reduces what a replica stores besides its retained data.
-func (s *Search) storeLess(room calc.Bytes) (o Option) {
+func (s *Search) storeLess(room units.Bytes) (o Option) {
 	switch retained, _ := s.Retained(); {
 	case s.Log.Compact:
 		o = s.cleanSooner(room)
@@ -42,7 +43,7 @@ func (s *Search) storeLess(room calc.Bytes) (o Option) {
 		}
 	}
 	if outcome.FarAhead(s.Simulated, s.Log) {
-		o.attempts = append([][]calc.Pair{{appendTime}}, o.attempts...)
+		o.attempts = append([][]core.Pair{{appendTime}}, o.attempts...)
 	}
 	if !s.Simulated.Scenario.SparseFiles() {
 		o.attempts = append(PreallocateLess(s)[0].attempts, o.attempts...)
@@ -52,7 +53,7 @@ func (s *Search) storeLess(room calc.Bytes) (o Option) {
 
 // retainLess shortens the limit that the user set: the size limit if there is one, and otherwise the time. A new size limit
 // comes last.
-func (s *Search) retainLess(room calc.Bytes) (attempts [][]calc.Pair) {
+func (s *Search) retainLess(room units.Bytes) (attempts [][]core.Pair) {
 	if outcome.LocalRetention(s.Log).Bytes < 0 {
 		attempts = either(s.timeLimits(room)...).attempts
 	}
@@ -69,26 +70,26 @@ func (s *Search) localKey(key string) string {
 
 // timeLimits returns retention times with which a replica should fit into some room, the longest first: for the average throughput,
 // for that of the busiest period, and with a quarter of the room to spare.
-func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
+func (s *Search) timeLimits(room units.Bytes) (limits []core.Pair) {
 	scenario := s.Simulated.Scenario
 	segment, _ := s.LargestSegment()
-	retained := func(room calc.Bytes) calc.Bytes { return room - room/100 - segment }
-	onAverage := func(room calc.Bytes) calc.Millis {
-		return outcome.TimeFor(retained(room), scenario.MeanBytes(calc.Day), calc.Day)
+	retained := func(room units.Bytes) units.Bytes { return room - room/100 - segment }
+	onAverage := func(room units.Bytes) units.Millis {
+		return outcome.TimeFor(retained(room), scenario.MeanBytes(units.Day), units.Day)
 	}
 	longest, shortest := onAverage(room), onAverage(room/4*3)
 	busiest, over := shortest, longest
 	if outcome.ThroughputGrows(scenario) { // its highest throughput lasts, so a size limit would keep no more
 		busiest = 0
 	}
-	for over-busiest > calc.Minute {
+	for over-busiest > units.Minute {
 		if middle := busiest + (over-busiest)/2; scenario.MostBytes(middle) > retained(room) {
 			over = middle
 		} else {
 			busiest = middle
 		}
 	}
-	times := []calc.Millis{longest, busiest, shortest}
+	times := []units.Millis{longest, busiest, shortest}
 	if hopeful := busiest + busiest/40; hopeful >= wholeDaysFrom { // the margins of this estimate must not cost a whole day
 		times = append(times, hopeful)
 	}
@@ -100,27 +101,27 @@ func (s *Search) timeLimits(room calc.Bytes) (limits []calc.Pair) {
 }
 
 // wholeDaysFrom is the shortest retention time that a fix rounds to days.
-const wholeDaysFrom = 4 * calc.Day
+const wholeDaysFrom = 4 * units.Day
 
 // timeLimit returns the retention time, in whole hours or days, with which a replica keeps the writes of at most some time.
-func (s *Search) timeLimit(ms calc.Millis) calc.Pair {
+func (s *Search) timeLimit(ms units.Millis) core.Pair {
 	ms -= limit.Window(s.Log, s.Simulated.Scenario.Broker().RetentionCheckInterval)
-	unit := calc.Hour
+	unit := units.Hour
 	if ms >= wholeDaysFrom {
-		unit = calc.Day
+		unit = units.Day
 	}
 	ms -= ms % unit
 	if current := outcome.LocalRetention(s.Log).Ms; ms < unit || current >= 0 && ms >= current {
-		return calc.Pair{}
+		return core.Pair{}
 	}
 	return set(s.localKey("retention.ms"), ms.Text())
 }
 
 // sizeLimits returns attempts with the largest size limit that fits: alone, and with each of some further settings. Only the
 // last may leave less than three quarters of a replica to the retained data.
-func (s *Search) sizeLimits(further [][]calc.Pair) (attempts [][]calc.Pair) {
-	var wasteful []calc.Pair
-	for _, settings := range append([][]calc.Pair{nil}, further...) {
+func (s *Search) sizeLimits(further [][]core.Pair) (attempts [][]core.Pair) {
+	var wasteful []core.Pair
+	for _, settings := range append([][]core.Pair{nil}, further...) {
 		change, scenario := s.apply(settings)
 		if change == nil {
 			scenario = s.Simulated.Scenario
@@ -149,9 +150,9 @@ func (s *Search) sizeLimits(further [][]calc.Pair) (attempts [][]calc.Pair) {
 // LowerSizeLimit keeps the replicas of a topic without a throughput within max.disk.usage.
 func LowerSizeLimit(s *Search) []Option {
 	l, _ := outcome.SizeLimitOf(s.Simulated)
-	share := max(0, brief.Limit(s.Goals.Limit()).Of(l.Dir.Size)-l.Dir.Others) / calc.Bytes(max(1, l.Dir.Replicas))
+	share := max(0, brief.Limit(s.Goals.Limit()).Of(l.Dir.Size)-l.Dir.Others) / units.Bytes(max(1, l.Dir.Replicas))
 	segment := min(s.Log.SegmentBytes, s.powerOfTwo("segment.bytes", share/4))
-	return []Option{{attempts: s.sizeLimits([][]calc.Pair{{set("segment.bytes", segment.Text())}})}}
+	return []Option{{attempts: s.sizeLimits([][]core.Pair{{set("segment.bytes", segment.Text())}})}}
 }
 
 // NameDisk proposes a size for a disk that has none yet.

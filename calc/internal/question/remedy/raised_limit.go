@@ -3,20 +3,21 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // withLargestLimit raises the size limit of a fix, which every partition can reach, to the largest one that fits at the known traffic.
 // It returns any other fix as it is.
 func (v *verifier) withLargestLimit(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p calc.Pair) bool { return p.Key == v.localKey("retention.bytes") })
+	i := slices.IndexFunc(fix.Settings, func(p core.Pair) bool { return p.Key == v.localKey("retention.bytes") })
 	if i < 0 || v.Compare == nil || !v.target.Kind.IsOfDisk() || outcome.IsExample(v.Simulated) {
 		return fix
 	}
-	with := func(size calc.Bytes) []calc.Pair {
+	with := func(size units.Bytes) []core.Pair {
 		settings := slices.Clone(fix.Settings)
 		settings[i].Value = v.Units.SettingDown(size)
 		return settings
@@ -25,7 +26,7 @@ func (v *verifier) withLargestLimit(fix *Fix, o Option) *Fix {
 	search := infer.LimitSearch{
 		From: infer.LimitProbe{Size: outcome.LocalRetention(fix.After.Log).Bytes, Used: worst.Peak, Allowed: brief.Limit(v.Goals.Limit()).Of(worst.Size)},
 		Most: worst.Size, Units: v.Units,
-		Try: func(size calc.Bytes) infer.LimitProbe {
+		Try: func(size units.Bytes) infer.LimitProbe {
 			if change, _ := v.apply(with(size)); change != nil {
 				return v.Compare(change)
 			}

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -44,7 +44,7 @@ func fixesOf(a *answer.Answer) (all []string) {
 }
 
 func topicOf(a *answer.Answer) *why.Topic {
-	return fit.OfAnswer(a.Detail.(*calc.Answer), outcome.RunToEnd).Why()
+	return fit.OfAnswer(a.Detail.(*core.Answer), outcome.RunToEnd).Why()
 }
 
 func TestEveryPrintedFixRemovesItsFinding(t *testing.T) {

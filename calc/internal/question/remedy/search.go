@@ -5,7 +5,7 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Kind is what the search must know about a finding.
@@ -49,7 +50,7 @@ type Trial struct {
 	// Largest has the logs at their largest. It is nil without disks, or if no disk holds the logs, because they keep growing.
 	Largest *usage.Evaluation
 	// GrowsAfter is the simulated time, if usage is still rising at its end. Otherwise it is 0.
-	GrowsAfter calc.Millis
+	GrowsAfter units.Millis
 }
 
 // Hardware proposes fixes that change no topic, and verifies them itself.
@@ -58,15 +59,15 @@ type Hardware func(*usage.Evaluation) []brief.Fix
 // Search finds fixes for one topic, alone or in a cluster.
 type Search struct {
 	*Trial            // the settings that were asked about
-	Today  calc.Input // those of the running topic, or the same
+	Today  core.Input // those of the running topic, or the same
 	Units  format.Units
 
 	// Try simulates changed settings. s is the scenario of the outcome with them. It returns nil if that fails or is canceled.
-	Try func(s calc.Scenario, change []calc.Pair) *Trial
+	Try func(s core.Scenario, change []core.Pair) *Trial
 	// Compare returns the verdict of a comparison on changed settings. It may be nil.
-	Compare func(change []calc.Pair) infer.LimitProbe
+	Compare func(change []core.Pair) infer.LimitProbe
 	// Refuses reports whether the service does not accept a change.
-	Refuses        func(change []calc.Pair) bool
+	Refuses        func(change []core.Pair) bool
 	KeepsRetention bool  // the topic gets no advice on its retention
 	Paused         bool  // retention does not run on one of its replicas, so it gets no lower limit
 	Topics         int64 // that each trial simulates
@@ -75,15 +76,15 @@ type Search struct {
 	Goals                usage.Goals
 	Placed               *usage.Evaluation // nil without disks
 	Own                  []int             // the topic's indexes in Placed
-	Room                 calc.Bytes        // that the hottest replica may use within max.disk.usage
+	Room                 units.Bytes       // that the hottest replica may use within max.disk.usage
 	// InTime is the disk that a size limit must fit if autoscaling falls behind, and otherwise 0.
-	InTime calc.Bytes
+	InTime units.Bytes
 }
 
 // Room returns what the fullest log directory may store in normal operation, so that it is within max.disk.usage in the worst
 // case. peak is what it stores today.
-func Room(goals usage.Goals, worst usage.Case, peak calc.Bytes) calc.Bytes {
-	return calc.Bytes(intmath.MulDiv(int64(brief.Limit(goals.Limit()).Of(worst.Size)), int64(max(peak, 1)), int64(max(worst.Peak, 1))))
+func Room(goals usage.Goals, worst usage.Case, peak units.Bytes) units.Bytes {
+	return units.Bytes(intmath.MulDiv(int64(brief.Limit(goals.Limit()).Of(worst.Size)), int64(max(peak, 1)), int64(max(worst.Peak, 1))))
 }
 
 // Candidates proposes the approaches to a finding, the least harmful first.
@@ -91,8 +92,8 @@ type Candidates func(*Search) []Option
 
 // Option is one approach to a finding. Unless it is the hardware, it yields at most one fix.
 type Option struct {
-	attempts   [][]calc.Pair // from the smallest change to the largest; a pair without a value is left out
-	preferred  []calc.Pair   // precedes the attempts, but only if it adds no finding and hardly raises the peak; may be nil
+	attempts   [][]core.Pair // from the smallest change to the largest; a pair without a value is left out
+	preferred  []core.Pair   // precedes the attempts, but only if it adds no finding and hardly raises the peak; may be nil
 	hardware   bool
 	bound      *bound      // for a topic without a throughput
 	inOrder    bool        // the first attempt that passes is taken, even if a later one has fewer side effects
@@ -104,13 +105,13 @@ type Option struct {
 
 // Fix is a change that Kafka and the service accept, that removes its finding, and that causes no more severe one.
 type Fix struct {
-	Settings []calc.Pair
+	Settings []core.Pair
 	Change   effect.Effect
 	After    *Trial // nil for the hardware and for a bound, which have an Effect
 	Effect   brief.Part
-	Added    []Problem   // less severe findings that it causes
-	Caveat   brief.Part  // may be nil
-	Until    calc.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
+	Added    []Problem    // less severe findings that it causes
+	Caveat   brief.Part   // may be nil
+	Until    units.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
 
 	// Guaranteed is the size limit that fits even if every partition reaches it, or "" unless Settings has a larger one.
 	Guaranteed string
@@ -134,8 +135,8 @@ func (f *Fix) OnlyHorizon() bool { return len(f.Settings) == 1 && f.Settings[0].
 
 // ChangesKafka reports whether the fix has a Kafka config, as opposed to hardware or the simulation itself.
 func (f *Fix) ChangesKafka() bool {
-	return slices.ContainsFunc(f.Settings, func(p calc.Pair) bool {
-		row, _, known := calc.SettingOf(p.Key)
+	return slices.ContainsFunc(f.Settings, func(p core.Pair) bool {
+		row, _, known := core.SettingOf(p.Key)
 		return known && !row.Own
 	})
 }

@@ -4,17 +4,19 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the candidates about the number of segments and their files.
 
 // indexSizeFor returns an index size with room for twice the entries of a segment.
-func (s *Search) indexSizeFor(segment calc.Bytes) calc.Bytes {
+func (s *Search) indexSizeFor(segment units.Bytes) units.Bytes {
 	const timeEntry = 12 // bytes; larger than an offset entry
-	entries := segment/max(s.Log.IndexIntervalBytes, calc.BatchHeader) + 2
+	entries := segment/max(s.Log.IndexIntervalBytes, sim.BatchHeader) + 2
 	return s.powerOfTwo("segment.index.bytes", 4*entries*timeEntry)
 }
 
@@ -23,7 +25,7 @@ func LargerIndex(s *Search) []Option {
 	index := set("segment.index.bytes", s.indexSizeFor(s.Log.SegmentBytes).Text())
 	// Segments that are no longer cut short may keep records for too long.
 	roll := s.rollFor(s.Log.RetentionMs)
-	return []Option{{attempts: [][]calc.Pair{{index}, {index, roll}}, needsSpace: true}}
+	return []Option{{attempts: [][]core.Pair{{index}, {index, roll}}, needsSpace: true}}
 }
 
 // FewerMaps proposes larger segments, and more brokers.
@@ -48,15 +50,15 @@ func FewerSegments(s *Search) []Option {
 func (s *Search) largerSegments(factor int64) (o Option) {
 	o.preferred = s.defaultRoll()
 	for _, times := range []int64{2 * factor, 8 * factor} {
-		var attempt []calc.Pair
+		var attempt []core.Pair
 		size, _ := s.LargestSegment()
 		// Larger segments than Kafka's default are valid, but leave no margin below the 2 GiB limit of file positions.
-		if want := s.powerOfTwo("segment.bytes", min(outcome.Times(size, times), calc.GiB)); want > s.Log.SegmentBytes {
+		if want := s.powerOfTwo("segment.bytes", min(outcome.Times(size, times), units.GiB)); want > s.Log.SegmentBytes {
 			attempt = append(attempt, set("segment.bytes", want.Text()))
 			size = want
 		}
-		if active := s.ActiveTime(); active < outcome.MaxHorizon/calc.Millis(times) {
-			if want := RoundTime(active * calc.Millis(times)); want > s.Log.SegmentMs {
+		if active := s.ActiveTime(); active < outcome.MaxHorizon/units.Millis(times) {
+			if want := RoundTime(active * units.Millis(times)); want > s.Log.SegmentMs {
 				attempt = append(attempt, set("segment.ms", want.Text()))
 			}
 		}
@@ -71,13 +73,13 @@ func (s *Search) largerSegments(factor int64) (o Option) {
 }
 
 // defaultRoll returns Kafka's default for the setting that rolls most segments, or nil if that setting is no lower.
-func (s *Search) defaultRoll() []calc.Pair {
-	const segmentBytes, segmentMs = calc.GiB, 7 * calc.Day
+func (s *Search) defaultRoll() []core.Pair {
+	const segmentBytes, segmentMs = units.GiB, 7 * units.Day
 	switch key := s.MainRollKey(); {
 	case key == "segment.bytes" && s.Log.SegmentBytes < segmentBytes:
-		return []calc.Pair{set(key, segmentBytes.Text())}
+		return []core.Pair{set(key, segmentBytes.Text())}
 	case key == "segment.ms" && s.Log.SegmentMs < segmentMs:
-		return []calc.Pair{set(key, segmentMs.Text())}
+		return []core.Pair{set(key, segmentMs.Text())}
 	}
 	return nil
 }
@@ -85,8 +87,8 @@ func (s *Search) defaultRoll() []calc.Pair {
 // PreallocateLess shrinks the files that Kafka creates at their full length, the largest first.
 func PreallocateLess(s *Search) []Option {
 	size, _ := s.LargestSegment()
-	settings := []calc.Pair{{}, set("preallocate", "false")}
-	if index := max(s.indexSizeFor(min(size, s.Peak.Log.Bytes)), calc.MiB/4); index < s.Log.SegmentIndexBytes {
+	settings := []core.Pair{{}, set("preallocate", "false")}
+	if index := max(s.indexSizeFor(min(size, s.Peak.Log.Bytes)), units.MiB/4); index < s.Log.SegmentIndexBytes {
 		settings[0] = set("segment.index.bytes", index.Text())
 	}
 	if !s.Log.Preallocate {

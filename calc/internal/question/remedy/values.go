@@ -4,25 +4,27 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file builds attempts, and rounds their values.
 
-func set(key, value string) calc.Pair { return calc.Pair{Key: key, Value: value} }
+func set(key, value string) core.Pair { return core.Pair{Key: key, Value: value} }
 
 // either returns an option that tries each fix on its own.
-func either(fixes ...calc.Pair) (o Option) {
+func either(fixes ...core.Pair) (o Option) {
 	for _, fix := range fixes {
-		o.attempts = append(o.attempts, []calc.Pair{fix})
+		o.attempts = append(o.attempts, []core.Pair{fix})
 	}
 	return o
 }
 
 // cumulative returns attempts with the first setting, then the first two, and so on. Each starts with base.
-func cumulative(settings []calc.Pair, base ...calc.Pair) (attempts [][]calc.Pair) {
+func cumulative(settings []core.Pair, base ...core.Pair) (attempts [][]core.Pair) {
 	for _, p := range settings {
 		if p.Value != "" {
 			base = append(slices.Clone(base), p)
@@ -33,29 +35,29 @@ func cumulative(settings []calc.Pair, base ...calc.Pair) (attempts [][]calc.Pair
 }
 
 // SegmentTime returns the segment.ms that every question proposes for a retention time: about a tenth of it.
-func SegmentTime(retention calc.Millis) calc.Millis { return RoundTime(tolerated(retention)) }
+func SegmentTime(retention units.Millis) units.Millis { return RoundTime(tolerated(retention)) }
 
 // tolerated returns the delay that a segment and the retention check may each add, so that records do not stay much longer.
-func tolerated(retention calc.Millis) calc.Millis { return max(retention/10, outcome.Negligible/3) }
+func tolerated(retention units.Millis) units.Millis { return max(retention/10, outcome.Negligible/3) }
 
 // rollFor returns the segment.ms for a retention time, unless the current one is as short.
-func (s *Search) rollFor(retention calc.Millis) calc.Pair {
+func (s *Search) rollFor(retention units.Millis) core.Pair {
 	if retention < 0 {
-		return calc.Pair{}
+		return core.Pair{}
 	}
 	return shorterTime("segment.ms", s.Log.SegmentMs, SegmentTime(retention))
 }
 
 // RoundTime returns the longest round time that is at most some time, or 0.
-func RoundTime(most calc.Millis) (round calc.Millis) {
+func RoundTime(most units.Millis) (round units.Millis) {
 	for _, steps := range [...]struct {
-		unit   calc.Millis
-		counts []calc.Millis
+		unit   units.Millis
+		counts []units.Millis
 	}{
-		{calc.Second, []calc.Millis{1, 2, 5, 10, 15, 30}},
-		{calc.Minute, []calc.Millis{1, 2, 5, 10, 15, 30}},
-		{calc.Hour, []calc.Millis{1, 2, 3, 6, 12}},
-		{calc.Day, []calc.Millis{1, 2, 3, 5, 7, 14, 30, 90}},
+		{units.Second, []units.Millis{1, 2, 5, 10, 15, 30}},
+		{units.Minute, []units.Millis{1, 2, 5, 10, 15, 30}},
+		{units.Hour, []units.Millis{1, 2, 3, 6, 12}},
+		{units.Day, []units.Millis{1, 2, 3, 5, 7, 14, 30, 90}},
 	} {
 		for _, n := range steps.counts {
 			if n*steps.unit <= most {
@@ -68,39 +70,39 @@ func RoundTime(most calc.Millis) (round calc.Millis) {
 
 // shorterTime returns a fix that lowers a duration to a round value of about want. The fix is empty if it would not
 // lower the duration, or if want is so short that it is valid but impractical.
-func shorterTime(key string, current, want calc.Millis) calc.Pair {
-	shortest := calc.Second
+func shorterTime(key string, current, want units.Millis) core.Pair {
+	shortest := units.Second
 	if key == "segment.ms" {
-		shortest = 5 * calc.Second
+		shortest = 5 * units.Second
 	}
 	if to := max(RoundTime(want), shortest); to < current && want >= shortest/3 {
 		return set(key, to.Text())
 	}
-	return calc.Pair{}
+	return core.Pair{}
 }
 
 // powerOfTwo returns the largest power of two that is at most want, raised to the least value that a fix may set.
-func (s *Search) powerOfTwo(key string, want calc.Bytes) calc.Bytes {
-	row, _, _ := calc.SettingOf(key)
+func (s *Search) powerOfTwo(key string, want units.Bytes) units.Bytes {
+	row, _, _ := core.SettingOf(key)
 	row = row.In(s.Simulated.Scenario.Version())
-	n := calc.Bytes(1) << (bits.Len64(uint64(max(min(want, calc.Bytes(row.Max)), 1))) - 1)
+	n := units.Bytes(1) << (bits.Len64(uint64(max(min(want, units.Bytes(row.Max)), 1))) - 1)
 	if key == "segment.bytes" {
 		n = max(n, LeastSegment(s.Log))
 	}
-	return max(n, calc.Bytes(row.Min))
+	return max(n, units.Bytes(row.Min))
 }
 
 // LeastSegment returns the smallest segment.bytes that a fix may set, or 0. Kafka rejects a batch that is larger than a segment, and a
 // raised max.message.bytes shows that the producers send large ones.
-func LeastSegment(log calc.LogConfig) calc.Bytes {
-	if log.MaxMessageBytes < 2*calc.MiB { // the default is just above 1 MiB
+func LeastSegment(log sim.LogConfig) units.Bytes {
+	if log.MaxMessageBytes < 2*units.MiB { // the default is just above 1 MiB
 		return 0
 	}
-	return min((log.MaxMessageBytes+calc.MiB-1)/calc.MiB*calc.MiB, log.SegmentBytes)
+	return min((log.MaxMessageBytes+units.MiB-1)/units.MiB*units.MiB, log.SegmentBytes)
 }
 
 // value formats a size exactly, as the value of a fix.
-func (s *Search) value(b calc.Bytes) string {
+func (s *Search) value(b units.Bytes) string {
 	if s.Units == format.Decimal {
 		return b.ShortText()
 	}
@@ -108,7 +110,7 @@ func (s *Search) value(b calc.Bytes) string {
 }
 
 // roundUp rounds a size up to two significant digits of the answer's units, and formats it as the value of a fix.
-func (s *Search) roundUp(b calc.Bytes) string {
+func (s *Search) roundUp(b units.Bytes) string {
 	step := s.Units.UnitFor(b / 10).Size
 	for b/step >= 100 {
 		step *= 10
@@ -117,12 +119,12 @@ func (s *Search) roundUp(b calc.Bytes) string {
 }
 
 // smallerSegments returns a fix that limits segments to want bytes: by size or, below the minimum size, by time.
-func (s *Search) smallerSegments(want calc.Bytes) calc.Pair {
+func (s *Search) smallerSegments(want units.Bytes) core.Pair {
 	if size, _ := s.LargestSegment(); size <= want {
-		return calc.Pair{}
+		return core.Pair{}
 	}
 	if size := s.powerOfTwo("segment.bytes", want); size <= want && size >= s.Simulated.Scenario.LargestAppend() {
 		return set("segment.bytes", size.Text())
 	}
-	return shorterTime("segment.ms", s.Log.SegmentMs, outcome.TimeFor(want, s.Simulated.Scenario.MeanBytes(calc.Day), calc.Day))
+	return shorterTime("segment.ms", s.Log.SegmentMs, outcome.TimeFor(want, s.Simulated.Scenario.MeanBytes(units.Day), units.Day))
 }

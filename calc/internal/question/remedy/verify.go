@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Limits on the simulations for one finding. A scenario with more than half of maxEvents still gets two of its own size.
@@ -48,14 +50,14 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			fix.Caveat = o.caveat
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			all = append(all, *fix)
-			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p calc.Pair) bool { return p.Key == "disk" })
+			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p core.Pair) bool { return p.Key == "disk" })
 			configured = configured || fix.ChangesKafka() && !needsLargerDisk
 		}
 	}
 	return all, v.exhausted
 }
 
-func (s *Search) cost(of calc.Scenario) int64 { return intmath.Mul(outcome.CostOf(of), s.Topics) }
+func (s *Search) cost(of core.Scenario) int64 { return intmath.Mul(outcome.CostOf(of), s.Topics) }
 
 func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 	if t.Largest == nil {
@@ -99,7 +101,7 @@ func (v *verifier) raisesPeak(fix *Fix) bool {
 }
 
 // attempt returns a candidate as a fix, or nil if it does not pass.
-func (v *verifier) attempt(settings []calc.Pair, o Option) *Fix {
+func (v *verifier) attempt(settings []core.Pair, o Option) *Fix {
 	if o.bound != nil {
 		return v.attemptAtBound(settings, o.bound)
 	}
@@ -122,7 +124,7 @@ func (v *verifier) attempt(settings []calc.Pair, o Option) *Fix {
 
 // apply returns the settings that change something, and the scenario with them. There are none if Kafka or the service would
 // refuse them, or if they must not be advised.
-func (s *Search) apply(settings []calc.Pair) (change []calc.Pair, changed calc.Scenario) {
+func (s *Search) apply(settings []core.Pair) (change []core.Pair, changed core.Scenario) {
 	in := s.Simulated.Scenario.Input()
 	for _, p := range settings {
 		if given, _ := in.Given(p.Key); p.Value == "" || p.Value == given || p.Key != "horizon" && p.Value == in.Get(p.Key) {
@@ -133,7 +135,7 @@ func (s *Search) apply(settings []calc.Pair) (change []calc.Pair, changed calc.S
 		}
 		change = append(change, p)
 	}
-	changed, err := calc.NewScenario(in)
+	changed, err := core.NewScenario(in)
 	if err != nil || s.Refuses(change) || s.Paused && retainsLess(s.Simulated.Scenario.Log(), changed.Log()) {
 		return nil, changed
 	}
@@ -141,7 +143,7 @@ func (s *Search) apply(settings []calc.Pair) (change []calc.Pair, changed calc.S
 }
 
 // retainsLess reports whether a change lowers a limit of the local log.
-func retainsLess(before, after calc.LogConfig) bool {
+func retainsLess(before, after sim.LogConfig) bool {
 	from, to := outcome.LocalRetention(before), outcome.LocalRetention(after)
 	return to.Ms >= 0 && (from.Ms < 0 || to.Ms < from.Ms) || to.Bytes >= 0 && (from.Bytes < 0 || to.Bytes < from.Bytes)
 }
@@ -149,7 +151,7 @@ func retainsLess(before, after calc.LogConfig) bool {
 var retentionKeys = []string{"retention.ms", "retention.bytes", "cleanup.policy"}
 
 // run simulates a change, unless the budget is used up.
-func (v *verifier) run(s calc.Scenario, change []calc.Pair) *Trial {
+func (v *verifier) run(s core.Scenario, change []core.Pair) *Trial {
 	if v.trials == 0 || v.cost(s) > v.events {
 		v.exhausted = true
 		return nil
@@ -160,7 +162,7 @@ func (v *verifier) run(s calc.Scenario, change []calc.Pair) *Trial {
 }
 
 // trial simulates some settings, or returns nil. resolved reports that the finding is gone.
-func (v *verifier) trial(settings []calc.Pair) (fix *Fix, resolved bool) {
+func (v *verifier) trial(settings []core.Pair) (fix *Fix, resolved bool) {
 	change, s := v.apply(settings)
 	if change == nil {
 		return nil, false
@@ -189,7 +191,7 @@ func (v *verifier) isWorse(fix *Fix) bool {
 		return false // a longer simulation reveals problems but causes none
 	}
 	before, after := v.Simulated.Disk, fix.After.Simulated.Disk
-	if before != nil && after != nil && before.Full.At != calc.Never && after.Full.At < before.Full.At-before.Full.At/100 {
+	if before != nil && after != nil && before.Full.At != units.Never && after.Full.At < before.Full.At-before.Full.At/100 {
 		return true
 	}
 	return slices.ContainsFunc(fix.Added, func(p Problem) bool {
@@ -209,10 +211,10 @@ func (v *verifier) isWorse(fix *Fix) bool {
 
 // sinceToday returns the effect of a change on the running topic. asked is its effect on the settings that were asked about,
 // which may keep records that do not exist yet.
-func (s *Search) sinceToday(asked effect.Effect, change []calc.Pair) effect.Effect {
+func (s *Search) sinceToday(asked effect.Effect, change []core.Pair) effect.Effect {
 	today := effect.ConfigOf(s.Today)
 	planned := effect.ConfigOf(s.Simulated.Scenario.Input())
-	isWhatIf := func(p calc.Pair) bool { return today[p.Key] != planned[p.Key] }
+	isWhatIf := func(p core.Pair) bool { return today[p.Key] != planned[p.Key] }
 	if !slices.ContainsFunc(change, isWhatIf) {
 		return asked
 	}

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // textOf returns the text of another question's answer for a snapshot, or its error.
@@ -83,7 +83,7 @@ func TestAllQuestionsContinueTheSameLogs(t *testing.T) {
 	for name, c := range map[string]topic{
 		"a rise":                  {age: 7 * day, history: true, edit: risen(6*hour, 3)},
 		"a stored timestamp":      {age: 5 * day, config: "retention.ms=1d message.timestamp.type=LogAppendTime", edit: futureRecord(900 * day)},
-		"a purged topic":          {age: 20 * calc.Second, config: "retention.ms=-1 segment.bytes=50MiB"},
+		"a purged topic":          {age: 20 * units.Second, config: "retention.ms=-1 segment.bytes=50MiB"},
 		"before its compaction":   {age: hour, config: "cleanup.policy=compact", young: true},
 		"a retention beyond 30 d": {age: 2 * day, config: "retention.ms=90d", young: true, history: true},
 	} {

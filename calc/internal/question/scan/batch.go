@@ -3,10 +3,10 @@ package scan
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file judges the fast writes that a live scan cannot tell from a batch that recurs. The forecast expects them to end as usual.
@@ -15,13 +15,13 @@ import (
 // runningBatch is when such writes fill a volume if they last.
 type runningBatch struct {
 	topic  *topic // that adds most
-	fullIn calc.Millis
+	fullIn units.Millis
 }
 
 // batchOn returns the running batches of a volume, or nil if it has room for an hour of them.
 func (m *model) batchOn(v *volume) *runningBatch {
 	period := min(traffic.Present, m.horizon)
-	byTopic, total := map[*topic]calc.Bytes{}, calc.Bytes(0)
+	byTopic, total := map[*topic]units.Bytes{}, units.Bytes(0)
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
 			p := r.partition
@@ -58,5 +58,5 @@ func (r *Result) batchDoubt() brief.Part {
 	if soonest == nil {
 		return nil
 	}
-	return brief.RunningBatch{Topic: soonest.topic.Name, Rate: calc.ByteRate(soonest.topic.estimate.Surge.PerSecond()), FullIn: soonest.fullIn}
+	return brief.RunningBatch{Topic: soonest.topic.Name, Rate: units.ByteRate(soonest.topic.estimate.Surge.PerSecond()), FullIn: soonest.fullIn}
 }

@@ -5,10 +5,10 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // large returns a cluster in which no two partitions are alike.
@@ -16,13 +16,13 @@ func large(brokers, topics, partitions int) []inventory.Source {
 	c, random := newCluster(brokers, 2, 64*TiB), rand.New(rand.NewPCG(1, 2))
 	for i := range topics {
 		t := topic{name: fmt.Sprint("topic-", i), partitions: partitions, replicas: 3, rate: 200 << random.IntN(11), history: i < 20}
-		t.rate += calc.Bytes(random.Int64N(int64(t.rate)))
+		t.rate += units.Bytes(random.Int64N(int64(t.rate)))
 		var compact func(*snapshot.Partition)
 		switch i % 10 {
 		case 0:
 			t.config, t.age, compact = "cleanup.policy=compact segment.bytes=100MiB", 100*day, compactedTo(t.rate*86_400)
 		case 1:
-			t.config, t.age = "retention.ms=1h segment.ms=10min", hour+calc.Minute
+			t.config, t.age = "retention.ms=1h segment.ms=10min", hour+units.Minute
 		case 2:
 			t.config, t.age = fmt.Sprint("retention.bytes=", int64(t.rate)*86_400), day
 		case 3:
@@ -34,7 +34,7 @@ func large(brokers, topics, partitions int) []inventory.Source {
 		}
 		t.edit = func(p *snapshot.Partition) {
 			spread := []int64{50, 2}[i/10%2] // every second topic is skewed
-			if p.Lookups[0].Timestamp += calc.Millis(random.Int64N(int64(t.age) / spread)); compact != nil {
+			if p.Lookups[0].Timestamp += units.Millis(random.Int64N(int64(t.age) / spread)); compact != nil {
 				compact(p)
 			}
 		}

@@ -3,11 +3,12 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	sums "github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // hasMargin reports whether the forecast widens the throughput of a topic. It does if under a day was observed, which may have missed
@@ -94,17 +95,17 @@ func (p *partition) meanRun(low, high *run) run {
 
 // observedRetention returns bounds for an unknown retention time. It is at least the age of the oldest closed segment. It
 // has an upper bound only if something was deleted, and high is otherwise -1, Kafka's value for unlimited.
-func (p *partition) observedRetention(log *snapshot.Log) (low, high calc.Millis) {
+func (p *partition) observedRetention(log *snapshot.Log) (low, high units.Millis) {
 	oldest := p.estimate.Oldest
 	if oldest == nil {
 		return 0, -1
 	}
 	// oldest.High is Never if only the last write of the oldest segment is known, as in a listing. Its first record is then older by the
 	// time that the segment took to fill, which only a closed segment shows.
-	if !p.hasDeleted(log) || oldest.High == calc.Never && len(log.Segments) < 2 {
+	if !p.hasDeleted(log) || oldest.High == units.Never && len(log.Segments) < 2 {
 		return oldest.Low, -1
 	}
-	if oldest.High == calc.Never {
+	if oldest.High == units.Never {
 		return oldest.Low, sum(oldest.Low, p.timeFor(log.Segments[0].Bytes))
 	}
 	return oldest.Low, oldest.High
@@ -130,14 +131,14 @@ func (p *partition) setKeys(log *snapshot.Log, c *config, low, high *run) {
 	}
 	for _, r := range []*run{low, high} {
 		// The dirty ratio must exceed min.cleanable.dirty.ratio, so with 1 only max.compaction.lag.ms starts a cleaning.
-		isNeverDue := r.log.MinCleanableRatio >= calc.WholeRatio && r.log.MaxCompactionLagMs == calc.Never
+		isNeverDue := r.log.MinCleanableRatio >= sim.WholeRatio && r.log.MaxCompactionLagMs == units.Never
 		staysBlocked := p.openTransaction && r == high // the lower bound assumes that the transaction ends
 		if isNeverDue || staysBlocked {
 			r.keys = 0
 		}
 		r.clean = min(r.keys, log.Bytes) // the part of today's log that is already compacted
 		if log.Cleaned != nil {          // a listing shows which segments the log cleaner has written
-			var cleaned calc.Bytes
+			var cleaned units.Bytes
 			for _, s := range log.Segments[:*log.Cleaned] {
 				cleaned += s.Bytes
 			}

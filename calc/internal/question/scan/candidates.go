@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file states what holds for a disk of an unknown broker, whichever of the candidates that is.
@@ -36,9 +36,9 @@ func (m *model) candidateDirs(v *volume) (all [][]*logDir) {
 }
 
 // mostReplicas returns the largest size that the replicas of any candidate have on a volume. ok is false without candidates.
-func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
+func (m *model) mostReplicas(v *volume) (most units.Bytes, ok bool) {
 	for _, dirs := range m.candidateDirs(v) {
-		var size calc.Bytes
+		var size units.Bytes
 		for _, d := range dirs {
 			size = sum(size, d.Replicas)
 		}
@@ -49,7 +49,7 @@ func (m *model) mostReplicas(v *volume) (most calc.Bytes, ok bool) {
 }
 
 // largestOnAll returns the topic that is the largest on a volume for every candidate, and its least size there, or nil.
-func (m *model) largestOnAll(v *volume) (largest *topic, least calc.Bytes) {
+func (m *model) largestOnAll(v *volume) (largest *topic, least units.Bytes) {
 	for i, dirs := range m.candidateDirs(v) {
 		own, sizes := m.largestIn(dirs)
 		if own == nil || i > 0 && own != largest {

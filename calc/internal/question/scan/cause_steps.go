@@ -5,10 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the steps that remove a cause. Each is one cell of [causeTable].
@@ -19,10 +20,10 @@ func (a *adviser) removes(c *cause, kind, text string, notes ...string) *FirstSt
 }
 
 // levelWithout returns the usage of the disk without some bytes, such as "about 45 %".
-func (a *adviser) levelWithout(bytes calc.Bytes) brief.Phrase {
+func (a *adviser) levelWithout(bytes units.Bytes) brief.Phrase {
 	level := a.d.levelOf(max(a.d.used()-bytes, 0))
 	if level.Bytes < level.Size/100 { // instead of "about 0 %"
-		return a.w.Say("less than %s", format.Share(calc.Bytes(1), 100))
+		return a.w.Say("less than %s", format.Share(units.Bytes(1), 100))
 	}
 	return a.w.Say("about %s", level)
 }
@@ -145,7 +146,7 @@ func (a *adviser) checkCleaner(c *cause) *FirstStep {
 
 // roomForCleaner returns the free space that compacting a topic needs, or 0 if the disk has it. The log cleaner writes a copy before
 // it frees anything, for which this allows two segments. A disk of unknown capacity gets 0.
-func (a *adviser) roomForCleaner(t *topic) calc.Bytes {
+func (a *adviser) roomForCleaner(t *topic) units.Bytes {
 	v, segment := a.d.dir.volume, t.today.log.SegmentBytes
 	if room := a.Units.Up(sum(segment, segment)); v.total > 0 && v.usable < room {
 		return room
@@ -155,11 +156,11 @@ func (a *adviser) roomForCleaner(t *topic) calc.Bytes {
 
 // tenthOfAge returns a round time that is at most a tenth of the age of a topic's records, or of a limit if that is shorter. For
 // example, 7 days give 6 h.
-func (t *topic) tenthOfAge(limit calc.Millis) calc.Millis {
+func (t *topic) tenthOfAge(limit units.Millis) units.Millis {
 	if oldest := t.estimate.Oldest; oldest != nil && ageOf(oldest) > 0 {
 		limit = min(limit, ageOf(oldest))
 	}
-	for _, round := range []calc.Millis{calc.Day, 6 * calc.Hour, calc.Hour, 10 * calc.Minute, calc.Minute, calc.Second} {
+	for _, round := range []units.Millis{units.Day, 6 * units.Hour, units.Hour, 10 * units.Minute, units.Minute, units.Second} {
 		if round <= limit/10 {
 			return round
 		}
@@ -178,7 +179,7 @@ func (a *adviser) lowerLag(c *cause) *FirstStep {
 // rollSegments is the step for a compacted topic that is mostly in its active segments. It advises no segment.ms below an hour.
 func (a *adviser) rollSegments(c *cause) *FirstStep {
 	today := c.topic.today.log.MaxSegmentMs()
-	value := max(c.topic.tenthOfAge(today), calc.Hour)
+	value := max(c.topic.tenthOfAge(today), units.Hour)
 	if value >= today { // the segments already roll that soon
 		return a.makeRoom()
 	}
@@ -186,10 +187,10 @@ func (a *adviser) rollSegments(c *cause) *FirstStep {
 }
 
 // compactSooner returns the step that lowers a time which delays compaction.
-func (a *adviser) compactSooner(c *cause, key string, value calc.Millis) *FirstStep {
+func (a *adviser) compactSooner(c *cause, key string, value units.Millis) *FirstStep {
 	t, p := c.topic, a.planner
 	loss := fmt.Sprintf("the older values of each key of %s", t.Name)
-	change, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, calc.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
+	change, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, core.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
 	// Compaction deletes older values, so the rules for a deletion apply: the topic's storage must be known, and no output that was
 	// skipped or only guessed to be this broker's may affect it.
 	if !allowed || a.model.readingObstacle(t) != "" {

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the failures of the log cleaner that a broker's log shows.
@@ -76,7 +76,7 @@ func (m *model) unmatchedStalls(reported []Finding) (all []Finding) {
 
 // hugeInternalLog is a size that a partition of Kafka's own compacted topics hardly reaches while it is cleaned: about 50 of their
 // segments.
-const hugeInternalLog = 5 * calc.GiB
+const hugeInternalLog = 5 * units.GiB
 
 const cleanerErrors = "grep -hE 'ERROR|WARN' log-cleaner.log*" //text:no
 
@@ -102,7 +102,7 @@ func (m *model) suspectedStall(t *topic) *Finding {
 		}
 	}
 	// A lag keeps records from the log cleaner on purpose, but even a very busy partition of these topics gets under 1 MiB/s.
-	withinLag := scaled(calc.MiB, c.log.MinCompactionLagMs, calc.Second)
+	withinLag := scaled(units.MiB, c.log.MinCompactionLagMs, units.Second)
 	if largest == nil || largest.Bytes < sum(hugeInternalLog, withinLag) {
 		return nil
 	}

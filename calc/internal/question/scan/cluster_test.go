@@ -11,30 +11,31 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
-	now         = calc.Millis(1_791_900_600_000) // 2026-10-13 14:10 UTC
+	now         = units.Millis(1_791_900_600_000) // 2026-10-13 14:10 UTC
 	recordBytes = 1000
-	day, hour   = calc.Day, calc.Hour
-	GiB, TiB    = calc.GiB, calc.TiB
+	day, hour   = units.Day, units.Hour
+	GiB, TiB    = units.GiB, units.TiB
 )
 
 // cluster builds the snapshot that a scan of an invented cluster would take.
 type cluster struct {
 	snapshot.Snapshot
-	capacity calc.Bytes
-	outside  map[[2]int32]calc.Bytes // by broker and log directory
+	capacity units.Bytes
+	outside  map[[2]int32]units.Bytes // by broker and log directory
 	placed   int
 }
 
-func newCluster(brokers, dirs int, capacity calc.Bytes) *cluster {
-	c := &cluster{capacity: capacity, outside: map[[2]int32]calc.Bytes{}, Snapshot: snapshot.Snapshot{
+func newCluster(brokers, dirs int, capacity units.Bytes) *cluster {
+	c := &cluster{capacity: capacity, outside: map[[2]int32]units.Bytes{}, Snapshot: snapshot.Snapshot{
 		Format: snapshot.Format, TakenAt: now, BootstrapServer: "kafka-1:9092", Topics: []snapshot.Topic{},
 		BrokerDefaults: map[string]string{"log.retention.hours": "168", "remote.log.storage.system.enable": "true"},
 	}}
@@ -55,11 +56,11 @@ func newCluster(brokers, dirs int, capacity calc.Bytes) *cluster {
 type topic struct {
 	name                 string
 	partitions, replicas int
-	rate                 calc.Bytes  // per second and partition
-	age                  calc.Millis // of the oldest record
-	config               string      // key=value …, with Partsize's units
-	young                bool        // nothing was deleted yet
-	history              bool        // it is among the largest topics
+	rate                 units.Bytes  // per second and partition
+	age                  units.Millis // of the oldest record
+	config               string       // key=value …, with Partsize's units
+	young                bool         // nothing was deleted yet
+	history              bool         // it is among the largest topics
 	edit                 func(*snapshot.Partition)
 }
 
@@ -68,34 +69,34 @@ func (c *cluster) add(t topic) *cluster {
 	retention := 7 * day
 	for setting := range strings.FieldsSeq(t.config) {
 		key, value, _ := strings.Cut(setting, "=")
-		if ms, err := calc.ParseMillis(value); err == nil && strings.HasSuffix(key, ".ms") && value != "-1" {
+		if ms, err := units.ParseMillis(value); err == nil && strings.HasSuffix(key, ".ms") && value != "-1" {
 			if value = fmt.Sprint(int64(ms)); key == "retention.ms" {
 				retention = ms
 			}
-		} else if size, err := calc.ParseBytes(value); err == nil && strings.HasSuffix(key, ".bytes") {
+		} else if size, err := units.ParseBytes(value); err == nil && strings.HasSuffix(key, ".bytes") {
 			value = fmt.Sprint(int64(size))
 		}
 		into.Config[key] = value
 	}
-	start := calc.Offset(1_000_000)
+	start := units.Offset(1_000_000)
 	if t.young {
 		start = 0
 	}
-	offsetAt := func(at calc.Millis) calc.Offset {
-		return start + calc.Offset(int64(t.rate)*int64(at-now+t.age)/1000/recordBytes)
+	offsetAt := func(at units.Millis) units.Offset {
+		return start + units.Offset(int64(t.rate)*int64(at-now+t.age)/1000/recordBytes)
 	}
 	for id := range into.PartitionCount {
 		p := snapshot.Partition{ID: id, Newest: &snapshot.Record{Offset: offsetAt(now) - 1, Timestamp: now}}
-		for _, at := range []calc.Millis{now - 10_000, now - 5000, now} {
+		for _, at := range []units.Millis{now - 10_000, now - 5000, now} {
 			end := offsetAt(at)
 			p.Readings = append(p.Readings, snapshot.Reading{At: at, Start: start, End: end, Stable: end,
-				Bytes: calc.Bytes(end-start) * recordBytes})
+				Bytes: units.Bytes(end-start) * recordBytes})
 		}
-		times := []calc.Millis{0}
+		times := []units.Millis{0}
 		if t.age > retention {
 			times = append(times, now-retention)
 		}
-		for i := calc.Millis(1); i < 28 && t.history; i++ {
+		for i := units.Millis(1); i < 28 && t.history; i++ {
 			times = append(times, now-min(t.age, 7*day)*i/28)
 		}
 		slices.Sort(times)
@@ -120,11 +121,11 @@ func (c *cluster) add(t topic) *cluster {
 }
 
 // futureRecord dates the first record of a partition's second thousandth in the future.
-func futureRecord(ahead calc.Millis) func(*snapshot.Partition) {
+func futureRecord(ahead units.Millis) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		last := p.Readings[2]
 		p.Newest = &snapshot.Record{Offset: last.Start + (last.End-last.Start)/1000, Timestamp: now + ahead}
-		p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + calc.Minute})
+		p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + units.Minute})
 		for i := 1; i < len(p.Lookups); i++ {
 			p.Lookups[i].Offset, p.Lookups[i].Timestamp = p.Newest.Offset, p.Newest.Timestamp
 		}
@@ -132,7 +133,7 @@ func futureRecord(ahead calc.Millis) func(*snapshot.Partition) {
 }
 
 // silentFor moves all timestamps into the past, and stops the writes.
-func silentFor(silence calc.Millis) func(*snapshot.Partition) {
+func silentFor(silence units.Millis) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		last := p.Readings[2]
 		for i := range p.Readings {
@@ -143,7 +144,7 @@ func silentFor(silence calc.Millis) func(*snapshot.Partition) {
 }
 
 // compactedTo removes a partition's older records until it has a size.
-func compactedTo(size calc.Bytes) func(*snapshot.Partition) {
+func compactedTo(size units.Bytes) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		removed := p.Readings[2].Bytes - size
 		for i := range p.Readings {
@@ -156,7 +157,7 @@ func compactedTo(size calc.Bytes) func(*snapshot.Partition) {
 }
 
 func (c *cluster) file() inventory.Source {
-	used := map[[2]int32]calc.Bytes{}
+	used := map[[2]int32]units.Bytes{}
 	for _, t := range c.Topics {
 		for _, p := range t.Partitions {
 			for _, l := range p.Logs {
@@ -178,7 +179,7 @@ func load(files []inventory.Source, settings ...string) *answer.Scenario {
 	in := answer.Input{Files: files}
 	for _, s := range settings {
 		key, value, _ := strings.Cut(s, "=")
-		in.Settings = append(in.Settings, calc.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 	}
 	return answer.Load(in)
 }
@@ -195,7 +196,7 @@ func (c *cluster) scan(t testing.TB, settings ...string) *scan.Result {
 	return ask(t, answer.Scan{}, []inventory.Source{c.file()}, settings...)
 }
 
-func (c *cluster) free(t testing.TB, size calc.Bytes, on string) *scan.Result {
+func (c *cluster) free(t testing.TB, size units.Bytes, on string) *scan.Result {
 	t.Helper()
 	return ask(t, answer.Scan{Free: size, On: on}, []inventory.Source{c.file()})
 }
@@ -224,7 +225,7 @@ func found(r *scan.Result) (all []string) {
 // example is a small cluster with a log directory that fills up.
 func example() *cluster {
 	c := newCluster(3, 2, 2*TiB)
-	c.add(topic{name: "orders", partitions: 6, replicas: 3, rate: 367_000, age: 7*day + 20*calc.Minute, history: true})
+	c.add(topic{name: "orders", partitions: 6, replicas: 3, rate: 367_000, age: 7*day + 20*units.Minute, history: true})
 	c.add(topic{name: "audit", partitions: 6, replicas: 3, rate: 280_000, age: 6 * day,
 		config:  "retention.ms=1d message.timestamp.after.max.ms=9223372036854775807",
 		history: true, edit: futureRecord(1600 * day)})
@@ -239,7 +240,7 @@ func example() *cluster {
 		young:   true,
 		history: true, edit: compactedTo(8 * GiB)})
 	for i, name := range []string{"emails", "refunds", "shipments"} {
-		c.add(topic{name: name, partitions: 3, replicas: 3, rate: calc.Bytes(3000 + 1000*i), age: 8 * day, history: true})
+		c.add(topic{name: name, partitions: 3, replicas: 3, rate: units.Bytes(3000 + 1000*i), age: 8 * day, history: true})
 	}
 	// Broker 2 is out of balance.
 	for _, t := range c.Topics[:2] {

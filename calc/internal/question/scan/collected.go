@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -85,7 +85,7 @@ func (m *model) sourceOf(file *observe.Collected) string {
 	if file.Broker >= 0 && file.UnusedFile == "" { // negative if the file does not show the ID
 		return brokerList([]int32{file.Broker})
 	}
-	return calc.Printable(cmp.Or(file.Host, scenario.InFile("", m.in.Reading.Outputs[file.Output].File)))
+	return core.Printable(cmp.Or(file.Host, scenario.InFile("", m.in.Reading.Outputs[file.Output].File)))
 }
 
 // describeBreak returns the sentence that says why a file is incomplete. A failure comes first, because it can end the script early.
@@ -100,10 +100,10 @@ func describeBreak(file *observe.Collected, from string) string {
 	case f == nil: // a volume or a listing is missing, and no line says why
 		return fmt.Sprintf("The output of collect.sh from %s is incomplete, so this answer is partial.", from)
 	case f.Step == observe.PropertiesStep: // that file names the log directories
-		return fmt.Sprintf("On %s, collect.sh could not read the properties file (%s).", from, calc.Printable(f.Detail))
+		return fmt.Sprintf("On %s, collect.sh could not read the properties file (%s).", from, core.Printable(f.Detail))
 	}
-	subject := calc.Printable(cmp.Or(f.Subject, "everything")) //text:yes
-	return fmt.Sprintf("On %s, collect.sh could not read %s (%s), so this answer is partial.", from, subject, calc.Printable(f.Detail))
+	subject := core.Printable(cmp.Or(f.Subject, "everything")) //text:yes
+	return fmt.Sprintf("On %s, collect.sh could not read %s (%s), so this answer is partial.", from, subject, core.Printable(f.Detail))
 }
 
 // toCollect returns the step that asks for the output of collect.sh, or for that of one of Kafka's tools where the script cannot run.

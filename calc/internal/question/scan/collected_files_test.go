@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes what collect.sh prints for a made-up cluster in its steady state.
@@ -35,7 +35,7 @@ type scriptRun struct {
 
 var scriptTime = time.Date(2026, 10, 13, 12, 0, 0, 0, time.UTC)
 
-const steadySegment = 100 * calc.MiB
+const steadySegment = 100 * units.MiB
 
 // steadyLog is a partition. Its segments are written at even intervals.
 type steadyLog struct {
@@ -43,14 +43,14 @@ type steadyLog struct {
 	id       int
 	brokers  []int
 	interval time.Duration
-	active   calc.Bytes // the size of its last segment
+	active   units.Bytes // the size of its last segment
 }
 
 func (c steadyCluster) logs() (all []steadyLog) {
 	random := rand.New(rand.NewPCG(c.seed, 1))
 	for t := range c.topics {
 		for p := range c.partitions {
-			l := steadyLog{topic: fmt.Sprintf("topic-%03d.events", t), id: p, active: calc.Bytes(random.Int64N(int64(steadySegment)))}
+			l := steadyLog{topic: fmt.Sprintf("topic-%03d.events", t), id: p, active: units.Bytes(random.Int64N(int64(steadySegment)))}
 			l.interval = c.retention(t) / time.Duration(c.segments-1) * time.Duration(1000-random.IntN(20)) / 1000
 			for k := range c.replicas {
 				l.brokers = append(l.brokers, 1+(len(all)+k)%c.brokers)
@@ -65,12 +65,12 @@ func (c steadyCluster) retention(topic int) time.Duration {
 	return time.Duration(3+topic%5) * 24 * time.Hour
 }
 
-func (c steadyCluster) sizeOf(l steadyLog) calc.Bytes {
-	return calc.Bytes(c.segments-1)*steadySegment + l.active
+func (c steadyCluster) sizeOf(l steadyLog) units.Bytes {
+	return units.Bytes(c.segments-1)*steadySegment + l.active
 }
 
 // on returns the replicas of a broker, and their size.
-func (c steadyCluster) on(broker int) (own []steadyLog, size calc.Bytes) {
+func (c steadyCluster) on(broker int) (own []steadyLog, size units.Bytes) {
 	for _, l := range c.logs() {
 		for _, id := range l.brokers {
 			if id == broker {
@@ -84,7 +84,7 @@ func (c steadyCluster) on(broker int) (own []steadyLog, size calc.Bytes) {
 // df returns the output of df -Pk on the disk of a run, at another level.
 func (c steadyCluster) df(run scriptRun, percent int) string {
 	_, size := c.on(run.broker)
-	total := int64(size/calc.KiB) * 100 / int64(run.percent)
+	total := int64(size/units.KiB) * 100 / int64(run.percent)
 	used := total * int64(percent) / 100
 	return fmt.Sprintf("Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/nvme1n1 %d %d %d %d%% /srv/kafka\n", total, used, total-used, percent)
 }
@@ -108,7 +108,7 @@ func (c steadyCluster) file(run scriptRun) inventory.Source {
 }
 
 func (c steadyCluster) writeListing(b *strings.Builder, broker int, now time.Time) {
-	entry := func(mode string, size calc.Bytes, date time.Time, name string) {
+	entry := func(mode string, size units.Bytes, date time.Time, name string) {
 		fmt.Fprintf(b, "%s 1 kafka kafka %10d %s.104729537 +0000 %s\n", mode, int64(size), date.Format(time.DateTime), name)
 	}
 	own, _ := c.on(broker)
@@ -120,7 +120,7 @@ func (c steadyCluster) writeListing(b *strings.Builder, broker int, now time.Tim
 		entry("drwxr-xr-x", 4096, now, fmt.Sprintf("%s-%d", l.topic, l.id))
 	}
 	for _, l := range own {
-		fmt.Fprintf(b, "\n/srv/kafka/data/%s-%d:\ntotal %d\n", l.topic, l.id, int64(c.sizeOf(l)/calc.KiB))
+		fmt.Fprintf(b, "\n/srv/kafka/data/%s-%d:\ntotal %d\n", l.topic, l.id, int64(c.sizeOf(l)/units.KiB))
 		rolled := now.Add(-time.Duration(float64(l.interval) * float64(l.active) / float64(steadySegment)))
 		for i := range c.segments {
 			size, date := steadySegment, rolled.Add(-time.Duration(c.segments-2-i)*l.interval)

@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the laws for reading the outputs of collect.sh, as far as they need a whole scan.
@@ -111,7 +111,7 @@ func TestCollectedFileReplacesPastes(t *testing.T) {
 		c.writeTools(&tools)
 		for _, prompt := range []string{"ops@kafka-1:~$ ", "$ "} {
 			paste := pastedText("earlier.txt", prompt+"df -Pk\n"+c.df(healthyRun(1), 49)+
-				fmt.Sprintf("%sdu -sk /srv/kafka/data/* | head -1\n%d\t/srv/kafka/data/%s-%d\n", prompt, int64(c.sizeOf(first)/calc.KiB), first.topic, first.id)+
+				fmt.Sprintf("%sdu -sk /srv/kafka/data/* | head -1\n%d\t/srv/kafka/data/%s-%d\n", prompt, int64(c.sizeOf(first)/units.KiB), first.topic, first.id)+
 				prompt+"kafka-topics.sh --describe | head -2\n"+strings.Join(strings.SplitAfter(tools.String(), "\n")[1:3], ""))
 			for _, files := range [][]inventory.Source{c.healthyFiles()[:1], c.healthyFiles()} {
 				want := judge(t, files)

@@ -6,20 +6,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // config is the resolved configuration of a topic and its brokers.
 type config struct {
-	log     calc.LogConfig
-	broker  calc.BrokerConfig
-	version calc.Version
+	log     sim.LogConfig
+	broker  sim.BrokerConfig
+	version units.Version
 
 	cleanerOn      bool
-	backoff        calc.Millis // log.cleaner.backoff.ms
-	uploadInterval calc.Millis // remote.log.manager.task.interval.ms
+	backoff        units.Millis // log.cleaner.backoff.ms
+	uploadInterval units.Millis // remote.log.manager.task.interval.ms
 
 	// These report whether the input determines cleanup.policy, the retention time and size, and segment.bytes.
 	policyKnown, timeKnown, sizeKnown, segmentKnown bool
@@ -37,7 +39,7 @@ func (c *config) policy() string {
 }
 
 // localTime returns the retention time of the local log. ok is false if it is unknown or unlimited.
-func (c *config) localTime() (retention calc.Millis, ok bool) {
+func (c *config) localTime() (retention units.Millis, ok bool) {
 	retention, _ = c.log.LocalRetention()
 	isKnown := c.policyKnown && c.timeKnown
 	return retention, isKnown && c.log.Delete && retention >= 0
@@ -58,7 +60,7 @@ func (c *config) isLimitedBySize() bool {
 }
 
 // deletionTime returns the longest time from a config change until the files of a deleted segment are gone.
-func (c *config) deletionTime() calc.Millis {
+func (c *config) deletionTime() units.Millis {
 	return sum(c.broker.RetentionCheckInterval, c.log.FileDeleteDelayMs)
 }
 
@@ -83,7 +85,7 @@ func newResolver(inv *inventory.Inventory) *resolver {
 
 // resolve sets a topic's config of today, and the planned one with the what-ifs in settings. Topics with the same configs and
 // what-ifs are resolved once, so only the first of them reports a problem with the what-ifs.
-func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
+func (r *resolver) resolve(t *topic, settings []core.Pair) (problems []error) {
 	read := cmp.Or(r.topics[t.Name], &inventory.Topic{})
 	var key strings.Builder
 	for _, s := range read.Settings {
@@ -92,25 +94,25 @@ func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 	fmt.Fprint(&key, settings)
 	both, ok := r.known[key.String()] // today's config and the planned one
 	if !ok {
-		var in calc.Input
+		var in core.Input
 		r.inv.Apply(&in, read)
 		// Only the configs are needed, so the scenario gets no traffic that could make it invalid.
-		for _, p := range []calc.Pair{{Key: "produce", Value: "0/s"}, {Key: "horizon", Value: "1s"}} {
+		for _, p := range []core.Pair{{Key: "produce", Value: "0/s"}, {Key: "horizon", Value: "1s"}} {
 			_ = in.Set(p.Key, p.Value) // valid values
 		}
 		rejected := dropRejected(&in) // configOf puts them back without validation
 		both[0], _ = configOf(in, rejected)
 		for _, p := range settings {
 			// Of Partsize's own keys, only the version affects a config, because Kafka's defaults depend on it.
-			if row, _, _ := calc.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" {
+			if row, _, _ := core.SettingOf(p.Key); !row.Own || p.Key == "kafka.version" {
 				_ = in.Set(p.Key, p.Value) // readSettings has checked it
 				// Otherwise, today's rejected value would be put back over the what-if.
-				rejected = slices.DeleteFunc(rejected, func(old calc.Pair) bool { return old.Key == row.Key })
+				rejected = slices.DeleteFunc(rejected, func(old core.Pair) bool { return old.Key == row.Key })
 			}
 		}
 		var err error
 		both[1], err = configOf(in, rejected)
-		for _, p := range calc.Problems(err) {
+		for _, p := range core.Problems(err) {
 			p.Problem += " in topic " + textfmt.Shown(t.Name)
 			problems = append(problems, p)
 		}
@@ -124,16 +126,16 @@ func (r *resolver) resolve(t *topic, settings []calc.Pair) (problems []error) {
 
 // dropRejected removes the values that Kafka would reject today, and returns them by their topic keys. A running topic can
 // have such values from before an upgrade.
-func dropRejected(in *calc.Input) (rejected []calc.Pair) {
+func dropRejected(in *core.Input) (rejected []core.Pair) {
 	const maxRounds = 10 // ends the loop if a problem outlasts the reset of its key
 	for range maxRounds {
-		_, err := calc.NewScenario(*in)
+		_, err := core.NewScenario(*in)
 		if err == nil {
 			break
 		}
-		for _, p := range calc.Problems(err) {
-			if row, _, ok := calc.SettingOf(p.Key); ok {
-				rejected = append(rejected, calc.Pair{Key: row.Key, Value: in.Get(row.Key)})
+		for _, p := range core.Problems(err) {
+			if row, _, ok := core.SettingOf(p.Key); ok {
+				rejected = append(rejected, core.Pair{Key: row.Key, Value: in.Get(row.Key)})
 			}
 			in.Reset(p.Key)
 		}
@@ -142,14 +144,14 @@ func dropRejected(in *calc.Input) (rejected []calc.Pair) {
 }
 
 // configOf resolves an input, and then applies the rejected values without validation.
-func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
-	s, err := calc.NewScenario(in)
+func configOf(in core.Input, rejected []core.Pair) (config, error) {
+	s, err := core.NewScenario(in)
 	if err != nil { // the caller gets the error, and a config that is safe to use
-		s, _ = calc.NewScenario(calc.Defaults())
+		s, _ = core.NewScenario(core.Defaults())
 	}
 	compaction, _ := s.Compaction()
 	c := config{log: s.Log(), broker: s.Broker(), version: s.Version(), cleanerOn: compaction.Enabled, backoff: compaction.Backoff}
-	c.uploadInterval, _ = calc.ParseMillis(s.Input().Get("remote.log.manager.task.interval.ms"))
+	c.uploadInterval, _ = units.ParseMillis(s.Input().Get("remote.log.manager.task.interval.ms"))
 	for _, p := range slices.Backward(rejected) { // if a key was rejected twice, its first value is the one that was read
 		changed := c.log
 		if _, err := changed.Set(p.Key, p.Value); err != nil {
@@ -163,10 +165,10 @@ func configOf(in calc.Input, rejected []calc.Pair) (config, error) {
 }
 
 // markKnown records which configs the input or the settings show. The others have Kafka's defaults, which may not be the topic's.
-func (c *config) markKnown(t *topic, settings []calc.Pair) {
+func (c *config) markKnown(t *topic, settings []core.Pair) {
 	knows := func(key string) bool {
-		return t.KnowsConfig(key) || slices.ContainsFunc(settings, func(p calc.Pair) bool {
-			row, _, _ := calc.SettingOf(p.Key)
+		return t.KnowsConfig(key) || slices.ContainsFunc(settings, func(p core.Pair) bool {
+			row, _, _ := core.SettingOf(p.Key)
 			return row.Key == key
 		})
 	}
@@ -180,7 +182,7 @@ func (c *config) markKnown(t *topic, settings []calc.Pair) {
 // inferConfig replaces unknown configs by what the logs show: segment.bytes by the largest closed segment, and cleanup.policy by
 // compact if there are signs of compaction.
 func (t *topic) inferConfig() {
-	var segment calc.Bytes
+	var segment units.Bytes
 	for r := range t.replicas {
 		for _, s := range r.Segments[:max(len(r.Segments)-1, 0)] {
 			segment = max(segment, s.Bytes)
@@ -189,7 +191,7 @@ func (t *topic) inferConfig() {
 	compacted := slices.ContainsFunc(t.partitions, func(p partition) bool { return p.estimate.Keys != nil })
 	for _, c := range []*config{&t.today, &t.planned} {
 		// A segment rolls before it would exceed segment.bytes, whose minimum is 1 MiB in Kafka 4. A much smaller one does not show it.
-		if !c.segmentKnown && segment >= calc.MiB/2 {
+		if !c.segmentKnown && segment >= units.MiB/2 {
 			c.log.SegmentBytes = segment
 		}
 		if !c.policyKnown && compacted {

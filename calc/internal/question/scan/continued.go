@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Logs lends the forecast of a scan to the other questions. It is a [sums.Continuer], and is safe for concurrent use.
@@ -26,9 +27,9 @@ type Logs struct {
 type Lender struct{ memos sync.Map }
 
 // Logs returns the logs of a cluster under the settings of any question. They continue at their mean traffic.
-func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []calc.Pair) *Logs {
+func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []core.Pair) *Logs {
 	memo, _ := l.memos.LoadOrStore(c, new(Memo))
-	settings = slices.DeleteFunc(slices.Clone(settings), func(p calc.Pair) bool {
+	settings = slices.DeleteFunc(slices.Clone(settings), func(p core.Pair) bool {
 		name, key, scoped := names.CutTopic(p.Key)
 		// The other question may plan topics and disks that the cluster does not have. Only the logs are lent, so neither matters here.
 		isOfUnknownTopic := scoped && c.Topic(name) == nil
@@ -105,9 +106,9 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	defer spentForecasters.Put(f)
 	m := *l.model()
 	t := l.topic(name)
-	m.times = make([]calc.Millis, 0, c.Len()+1)
+	m.times = make([]units.Millis, 0, c.Len()+1)
 	for i := range c.Len() {
-		m.times = append(m.times, calc.Millis(i)*c.Span)
+		m.times = append(m.times, units.Millis(i)*c.Span)
 	}
 	// A span lies between two times, so the last span needs one more.
 	m.times = append(m.times, max(c.Horizon, m.times[len(m.times)-1]+1))
@@ -116,8 +117,8 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	config.log, config.broker = c.Log, c.Broker
 	skipsCheck := c.AfterFirstCheck && m.times[1] > 1
 	if skipsCheck {
-		const usualWait = 10 * calc.Minute // it lasts several spans of a short horizon
-		m.times = slices.Insert(m.times, 1, min(sum(config.deletionTime(), calc.Second), max(m.times[1]-1, usualWait)))
+		const usualWait = 10 * units.Minute // it lasts several spans of a short horizon
+		m.times = slices.Insert(m.times, 1, min(sum(config.deletionTime(), units.Second), max(m.times[1]-1, usualWait)))
 		for i := 2; i < len(m.times); i++ {
 			m.times[i] = max(m.times[i], m.times[i-1]+1)
 		}
@@ -132,7 +133,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 		u = u[1:]
 	}
 
-	out := sums.Continued{Low: make([]calc.Bytes, c.Len()), High: make([]calc.Bytes, c.Len())}
+	out := sums.Continued{Low: make([]units.Bytes, c.Len()), High: make([]units.Bytes, c.Len())}
 	// u has a level for each time, and out one for each span between two times. The mean and high of a level are the peak since the
 	// previous time, and low is the size at that time.
 	for i, next := range u[1:] {
@@ -143,7 +144,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 			out.High[i], copied = next.high-next.guess, next.highCopy
 		}
 		if copied > 0 && out.Copy == nil { // only a compacted log has copies
-			out.Copy = make([]calc.Bytes, c.Len())
+			out.Copy = make([]units.Bytes, c.Len())
 		}
 		if copied > 0 {
 			out.Copy[i] = copied
@@ -170,7 +171,7 @@ type Observed struct {
 
 // Observed returns what the answers to other questions must say as well. free is the room that their fullest disk has
 // left at its peak; it is not positive if there is none, or no disk.
-func (l *Logs) Observed(free calc.Bytes) (o Observed) {
+func (l *Logs) Observed(free units.Bytes) (o Observed) {
 	m := l.model()
 	if m == nil {
 		return o
@@ -214,7 +215,7 @@ func (l *Logs) Observed(free calc.Bytes) (o Observed) {
 		o.Doubt = topics[0].doubt()
 	}
 	var young []string
-	var unseen calc.Bytes // what the young compacted topics add if every key is new
+	var unseen units.Bytes // what the young compacted topics add if every key is new
 	for _, t := range m.largest {
 		if t.isUnmodeled() && !o.Unmodeled { // such as Confluent's tiered storage; the largest topic stands for all
 			o.Gaps = append(o.Gaps, m.unmodeledGap(t.Name))
@@ -255,7 +256,7 @@ func (m *model) retentionGaps() (gaps []gap.Gap) {
 
 // faultMatters reports whether what a topic writes while its fault lasts adds a tenth to what the cluster stores anyway.
 func (m *model) faultMatters(t *topic) bool {
-	var excess, stored calc.Bytes
+	var excess, stored units.Bytes
 	for r := range t.replicas {
 		p := r.partition
 		// A future timestamp blocks retention for as long as it is ahead. Any other fault is assumed to last until the horizon.

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // TestDecisions compares what a scan decides about typical clusters, but no prose.
@@ -20,7 +20,7 @@ func TestDecisions(t *testing.T) {
 	t.Parallel()
 	const file = "testdata/decisions.txt"
 	// A partition receives 8.64 GB per day.
-	running := func(brokers int, capacity calc.Bytes, of topic) []inventory.Source {
+	running := func(brokers int, capacity units.Bytes, of topic) []inventory.Source {
 		of.name, of.rate, of.history = "orders", 1e5, true
 		return []inventory.Source{newCluster(brokers, 1, capacity).add(of).file()}
 	}

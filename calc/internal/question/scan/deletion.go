@@ -7,12 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file describes what the user's own change deletes, with the bounds and the words of --free.
@@ -25,7 +26,7 @@ type deletion struct {
 }
 
 // deletionBy returns what a topic loses with another config.
-func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
+func (m *model) deletionBy(t *topic, log sim.LogConfig) (d deletion) {
 	for _, changed := range effect.OfLogs(t.today.log, log).Changes {
 		// Only a change that deletes records which are retained today counts. If no file shows the key, the setting states today's
 		// value, and is no change.
@@ -66,7 +67,7 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 			records = fmt.Sprintf("%s, which the file times put at %s of its listed segments", records, share)
 		}
 		d.records = append(d.records, records)
-		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) calc.Offset {
+		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) units.Offset {
 			lacksLocalOffsets := t.today.log.RemoteStorage && p.LocalStart == nil
 			if p.last() == nil || bySize && (t.today.log.Compact || lacksLocalOffsets) {
 				return p.logEnd()
@@ -79,8 +80,8 @@ func (m *model) deletionBy(t *topic, log calc.LogConfig) (d deletion) {
 
 // listedOlderThan returns the share of a topic's listed bytes that were written more than some time ago. It is no bound, because
 // retention goes by the timestamps of the records. A listing lacks the remote segments of a tiered topic.
-func (m *model) listedOlderThan(t *topic, age calc.Millis) (share string, ok bool) {
-	var older, all calc.Bytes
+func (m *model) listedOlderThan(t *topic, age units.Millis) (share string, ok bool) {
+	var older, all units.Bytes
 	for r := range t.replicas {
 		if r.lastWrite(len(r.Segments)) == 0 {
 			continue
@@ -99,7 +100,7 @@ func (m *model) listedOlderThan(t *topic, age calc.Millis) (share string, ok boo
 }
 
 // logEnd returns the log end offset, or the largest offset if it was not read.
-func (p *partition) logEnd() calc.Offset {
+func (p *partition) logEnd() units.Offset {
 	if last := p.last(); last != nil {
 		return last.End
 	}
@@ -197,7 +198,7 @@ func (m *model) deletedUnread() string {
 }
 
 // groupsBehind returns the consumer groups whose committed offset is before the first offset that a partition keeps.
-func (m *model) groupsBehind(t *topic, firstKept func(*partition) calc.Offset) (names []string) {
+func (m *model) groupsBehind(t *topic, firstKept func(*partition) units.Offset) (names []string) {
 	for _, g := range m.Groups {
 		if slices.ContainsFunc(g.Offsets[t.Name], func(commit snapshot.Commit) bool {
 			p := t.partitionOf(commit)

@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestGuardsOfALowerLocalRetention(t *testing.T) {
@@ -66,7 +66,7 @@ func TestGuardsOfAListing(t *testing.T) {
 	assert.Contains(t, commands(listing, "cleanup.policy=delete"), "xargs")
 	assert.NotContains(t, commands(listing, "retention.ms=604800000"), "xargs", "the output is filtered")
 
-	onlyActive := withLines(listing, "/data/a/single-0", map[string]calc.Bytes{"00000000000000000000.log": 20e9})
+	onlyActive := withLines(listing, "/data/a/single-0", map[string]units.Bytes{"00000000000000000000.log": 20e9})
 	onlyActive.Data = bytes.Replace(onlyActive.Data, []byte("9000389120 9000000000"), []byte("29000389120 29000000000"), 1)
 	assert.Contains(t, commands(onlyActive, "cleanup.policy=delete"), "orders-0")
 	assert.NotContains(t, commands(onlyActive, "cleanup.policy=delete"), "single-0", "the active segment")

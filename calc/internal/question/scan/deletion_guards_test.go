@@ -8,11 +8,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Each test here starts from a cluster that gets a deleting command, and takes away one condition for it at a time.
@@ -29,7 +29,7 @@ func guard(c *cluster, files ...inventory.Source) *guarded {
 	return &guarded{c, &c.Topics[0], &c.Topics[0].Partitions[0], files}
 }
 
-func (g *guarded) ask(t *testing.T, free calc.Bytes, settings ...string) *scan.Result {
+func (g *guarded) ask(t *testing.T, free units.Bytes, settings ...string) *scan.Result {
 	return ask(t, answer.Scan{Free: free}, append([]inventory.Source{g.file()}, g.files...), settings...)
 }
 
@@ -128,7 +128,7 @@ func TestGuardsOfALowerRetention(t *testing.T) {
 			copiedTo(1, GiB)(g.partition)
 		},
 		"above its size limit": withConfig("retention.bytes", "30000000000"),
-		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(calc.MiB) },
+		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(units.MiB) },
 		"nothing uploaded":     withConfig("remote.storage.enable", "true"),
 		"uploads disabled": func(g *guarded) {
 			g.topic.Config = map[string]string{"remote.storage.enable": "true", "remote.log.copy.disable": "true"}
@@ -225,9 +225,9 @@ func TestGuardsOfDeletingSegments(t *testing.T) {
 		"unknown tiering beside a cache of remote indexes": func(g *guarded) {
 			delete(g.BrokerDefaults, "remote.log.storage.system.enable")
 			withUnknown("remote.storage.enable")(g)
-			g.files[0] = withLines(g.files[0], "/data/a/remote-log-index-cache", map[string]calc.Bytes{"1_a.index": 4096})
+			g.files[0] = withLines(g.files[0], "/data/a/remote-log-index-cache", map[string]units.Bytes{"1_a.index": 4096})
 		},
-		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(calc.MiB) },
+		"files of the cleaner": func(g *guarded) { g.partition.Logs[0].CleanerBytes = new(units.MiB) },
 		"compacted in the tools' output": func(g *guarded) {
 			g.addFile("topics.txt", "Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: cleanup.policy=compact\n")
 		},
@@ -273,7 +273,7 @@ func TestGuardsOfRemovingAFollower(t *testing.T) {
 				"Deleting the corrupt segment and creating an empty one with starting offset 9000000 (kafka.log.LogLoader)\n")
 		},
 		"lost metadata": func(g *guarded) {
-			g.files[0] = withLines(g.files[0], "/data/a/__consumer_offsets-0.0123abcd-stray", map[string]calc.Bytes{"00000000000000000000.log": 4096})
+			g.files[0] = withLines(g.files[0], "/data/a/__consumer_offsets-0.0123abcd-stray", map[string]units.Bytes{"00000000000000000000.log": 4096})
 		},
 	})
 }
@@ -284,9 +284,9 @@ func TestGuardsOfALogInASnapshot(t *testing.T) {
 		start := func() *guarded {
 			c, _ := failedCluster(2, 1, config)
 			c.capacity = 0 // only this log directory has one
-			c.Brokers[0].LogDirs = []snapshot.LogDir{{Path: "/data/a", Listed: true, Total: new(calc.Bytes(9e9 + 389_120)), Usable: new(calc.Bytes(389_120))}}
+			c.Brokers[0].LogDirs = []snapshot.LogDir{{Path: "/data/a", Listed: true, Total: new(units.Bytes(9e9 + 389_120)), Usable: new(units.Bytes(389_120))}}
 			g, log := guard(c), snapshot.Log{Broker: 1, Bytes: 9e9}
-			for i := range calc.Offset(9) {
+			for i := range units.Offset(9) {
 				log.Segments = append(log.Segments, snapshot.Segment{Base: 1_000_000 * (i + 1), Bytes: 1e9})
 			}
 			g.partition.Logs = slices.Insert(g.partition.Logs, 0, log)

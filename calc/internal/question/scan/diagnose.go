@@ -5,24 +5,26 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // symptoms are the ways in which a partition differs from what its configs allow. They decide the findings, and the
 // forecast assumes that they last. Each has a margin, so that a healthy log has none at any point of its cycle.
 type symptoms struct {
-	ahead   calc.Millis // how far the largest timestamp is in the future, if that delays retention noticeably
-	overdue calc.Millis // for how long retention should have deleted a segment
-	expired calc.Bytes  // of one replica: the records that are older than the retention time
+	ahead   units.Millis // how far the largest timestamp is in the future, if that delays retention noticeably
+	overdue units.Millis // for how long retention should have deleted a segment
+	expired units.Bytes  // of one replica: the records that are older than the retention time
 
 	// pending replaces overdue if no timestamp is in the future. The retention was probably just lowered.
-	pending          calc.Millis
+	pending          units.Millis
 	expiresOnArrival bool
 
 	openTransaction bool
-	notUploaded     calc.Bytes // closed segments that should be in remote storage
+	notUploaded     units.Bytes // closed segments that should be in remote storage
 }
 
 func (s *symptoms) blocked() bool { return s.ahead > 0 || s.overdue > 0 }
@@ -53,7 +55,7 @@ func (m *model) diagnose(t *topic) {
 		}
 		retention, limited := c.localTime() // limited: a known retention time applies to the local log
 		// A future timestamp delays the deletion of its segment by as much as it is ahead. A few minutes of clock skew do not count.
-		if future := p.estimate.Future; limited && future > min(retention/10, 10*calc.Minute) {
+		if future := p.estimate.Future; limited && future > min(retention/10, 10*units.Minute) {
 			p.ahead = future
 		}
 		if limited {
@@ -93,7 +95,7 @@ func (r *replica) isHealthy() bool { return !r.orphan && !r.stalled }
 func (p *partition) hasNewest() bool { return p.Newest != nil && p.Newest.Timestamp != snapshot.None }
 
 // oldestSegmentAge returns how long ago the oldest closed segment of any listed replica was last written, or 0.
-func (p *partition) oldestSegmentAge() (age calc.Millis) {
+func (p *partition) oldestSegmentAge() (age units.Millis) {
 	for _, r := range p.replicas {
 		if len(r.Segments) > 1 && r.Segments[0].Modified > 0 && !r.orphan {
 			age = max(age, r.ListedAt-r.Segments[0].Modified)
@@ -124,13 +126,13 @@ func (m *model) expiresOnArrival(p *partition) bool {
 		return false
 	}
 	// A record that was written during the scan would be newer than this, even with a retention of seconds.
-	limit := p.Readings[0].At - max(c.log.RetentionMs, calc.Minute)
+	limit := p.Readings[0].At - max(c.log.RetentionMs, units.Minute)
 	if p.Newest != nil {
 		return p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < limit
 	}
 	// Without the largest timestamp, the evidence is a log with records in which a look-up of the retention limit finds none. That look-up
 	// lacks the margin of a minute above, so it counts only for a longer retention.
-	return p.estimate.Oldest != nil && c.log.RetentionMs > calc.Minute && slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
+	return p.estimate.Oldest != nil && c.log.RetentionMs > units.Minute && slices.ContainsFunc(p.Lookups, func(l snapshot.Lookup) bool {
 		return l.Time > 0 && l.Time <= m.observedAt(p)-c.log.RetentionMs+scanDuration && l.Offset == snapshot.None
 	})
 }
@@ -167,13 +169,13 @@ func (m *model) hasOpenTransaction(p *partition) bool {
 }
 
 // transactionTimeout returns transaction.max.timeout.ms of a partition's leader, or Kafka's default.
-func (m *model) transactionTimeout(p *partition) calc.Millis {
+func (m *model) transactionTimeout(p *partition) units.Millis {
 	if p.Leader != nil && m.Broker(*p.Leader) != nil {
 		if ms, err := strconv.ParseInt(m.brokerValue(m.Broker(*p.Leader), "transaction.max.timeout.ms"), 10, 32); err == nil {
-			return calc.Millis(ms)
+			return units.Millis(ms)
 		}
 	}
-	return 15 * calc.Minute
+	return 15 * units.Minute
 }
 
 func (m *model) brokerValue(b *snapshot.Broker, key string) string {
@@ -194,7 +196,7 @@ func (m *model) findStalled(p *partition) {
 	smallest := p.smallestInSync()
 	// No replica is smaller than the clean part, and the dirty part grows until it has its share. With a smallest replica of 10 GiB,
 	// a min.cleanable.dirty.ratio of 0.5 and a margin of three segments of 1 GiB, a healthy replica has up to 23 GiB.
-	healthy := sum(scaled(smallest, calc.WholeRatio, int64(calc.WholeRatio-c.log.MinCleanableRatio)),
+	healthy := sum(scaled(smallest, sim.WholeRatio, int64(sim.WholeRatio-c.log.MinCleanableRatio)),
 		scaled(c.log.SegmentBytes, 3, int64(1)))
 	for i := range p.replicas {
 		r := &p.replicas[i]
@@ -206,8 +208,8 @@ func (m *model) findStalled(p *partition) {
 }
 
 // smallestInSync returns the size of the smallest replica that has all records, or the largest possible size if there is none.
-func (p *partition) smallestInSync() calc.Bytes {
-	smallest := calc.Bytes(calc.Never)
+func (p *partition) smallestInSync() units.Bytes {
+	smallest := units.Bytes(units.Never)
 	for _, r := range p.replicas {
 		// A replica that is unassigned, being copied or out of sync may lack records, so its size says nothing about compaction.
 		if !r.orphan && !r.Future && !p.catchesUp(&r) {
@@ -222,10 +224,10 @@ func (c *config) leavesDirty(log *snapshot.Log) bool {
 	if log.Cleaned == nil { // the number of segments that the log cleaner has written; only a listing shows it
 		return false
 	}
-	const slowestCleaner = calc.MiB // per second
+	const slowestCleaner = units.MiB // per second
 	// A closed segment may wait for the compaction lag, four pauses of an idle log cleaner, and a slow cleaning of the whole log.
-	wait := sum(c.log.MinCompactionLagMs, scaled(c.backoff, 4, int64(1)), scaled(calc.Second, log.Bytes, slowestCleaner))
-	var clean, dirty calc.Bytes
+	wait := sum(c.log.MinCompactionLagMs, scaled(c.backoff, 4, int64(1)), scaled(units.Second, log.Bytes, slowestCleaner))
+	var clean, dirty units.Bytes
 	count := 0
 	for i, s := range log.Segments[:len(log.Segments)-1] {
 		if i < int(*log.Cleaned) {
@@ -237,12 +239,12 @@ func (c *config) leavesDirty(log *snapshot.Log) bool {
 		}
 	}
 	// Kafka cleans a log only once its dirty share exceeds min.cleanable.dirty.ratio. A single late segment is tolerated.
-	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, calc.WholeRatio)
+	return count >= 2 && dirty > scaled(clean+dirty, c.log.MinCleanableRatio, sim.WholeRatio)
 }
 
 // findOverdue measures the expired records, and finds whole segments among them. A listing shows those by their dates. A scan has
 // only offsets and timestamps, and needs more expired records than a healthy log can have.
-func (p *partition) findOverdue(retention calc.Millis) {
+func (p *partition) findOverdue(retention units.Millis) {
 	c := &p.topic.today
 	interval := c.broker.RetentionCheckInterval
 	if c.log.Compact {
@@ -276,7 +278,7 @@ func (p *partition) findOverdue(retention calc.Millis) {
 		return
 	}
 	// bytesOlder returns the bytes before the last look-up that is at least some age old. All records count as equally large.
-	bytesOlder := func(age calc.Millis) (size calc.Bytes) {
+	bytesOlder := func(age units.Millis) (size units.Bytes) {
 		start := max(last.Start, p.Lookups[0].Offset)
 		for _, l := range p.Lookups {
 			if l.Offset == snapshot.None && p.Newest != nil && p.Newest.Timestamp < l.Time { // all records are older
@@ -308,24 +310,24 @@ func (p *partition) findOverdue(retention calc.Millis) {
 
 // expiredInOldestSegment returns the expired bytes in the oldest listed segment of a partition with a known age and a healthy replica.
 // The records count as evenly spaced: if they are 6 to 10 days old, 3/4 are past a retention of 7 days.
-func (p *partition) expiredInOldestSegment(retention calc.Millis) calc.Bytes {
+func (p *partition) expiredInOldestSegment(retention units.Millis) units.Bytes {
 	oldest, segments := p.estimate.Oldest, p.largest.Segments
-	if len(segments) == 0 || oldest.High == calc.Never { // Never: the age of the segment's first record is unknown
+	if len(segments) == 0 || oldest.High == units.Never { // Never: the age of the segment's first record is unknown
 		return 0
 	}
 	return min(scaled(segments[0].Bytes, oldest.High-retention, oldest.High-oldest.Low), segments[0].Bytes)
 }
 
 // scanDuration covers the time from the last reading of a scan to its look-ups.
-const scanDuration = 5 * calc.Second
+const scanDuration = 5 * units.Second
 
 // isReplay reports whether a partition receives records with old timestamps. They can expire as they are written.
 func (p *partition) isReplay() bool { return p.behind() > 0 }
 
 // behind returns how old the timestamps of new records are, or 0.
-func (p *partition) behind() calc.Millis {
+func (p *partition) behind() units.Millis {
 	if last := p.last(); last != nil && p.hasNewest() && last.End > p.Readings[0].End {
-		if age := p.Readings[0].At - p.Newest.Timestamp; age > calc.Minute {
+		if age := p.Readings[0].At - p.Newest.Timestamp; age > units.Minute {
 			return age
 		}
 	}
@@ -333,7 +335,7 @@ func (p *partition) behind() calc.Millis {
 }
 
 // uploadDuration is the time that is allowed for an upload itself.
-const uploadDuration = 30 * calc.Second
+const uploadDuration = 30 * units.Second
 
 // findNotUploaded finds closed segments that wait for their upload. They, and not retention, explain an overdue segment.
 func (m *model) findNotUploaded(p *partition) {
@@ -372,18 +374,18 @@ func (m *model) findNotUploaded(p *partition) {
 }
 
 // lastTieredSince is the first version that reports the last offset in remote storage.
-const lastTieredSince calc.Version = 3_09_00
+const lastTieredSince units.Version = 3_09_00
 
 // rollsLate reports whether a quarter of a topic is past retention because its segments span over twice the retention time.
 func (t *topic) rollsLate() bool {
-	return t.rollsLateWith(func(p *partition) calc.Bytes { return p.expired })
+	return t.rollsLateWith(func(p *partition) units.Bytes { return p.expired })
 }
 
 // rollsLateWith is [topic.rollsLate] for some measure of the expired bytes in a partition with a healthy replica.
-func (t *topic) rollsLateWith(expired func(*partition) calc.Bytes) bool {
+func (t *topic) rollsLateWith(expired func(*partition) units.Bytes) bool {
 	c := &t.today
 	retention, _ := c.localTime()
-	var late, all calc.Bytes
+	var late, all units.Bytes
 	for i := range t.partitions {
 		p := &t.partitions[i]
 		hasOverdueSegments := p.blocked() || p.pending > 0
@@ -420,7 +422,7 @@ func (t *topic) isUnlimited() bool {
 		return false
 	}
 	// Other rules may limit unmodeled storage, and __remote_log_metadata is unlimited by default.
-	return !t.isIdle() && t.estimate.Unmodeled == "" && t.Name != calc.MetadataTopicName
+	return !t.isIdle() && t.estimate.Unmodeled == "" && t.Name != core.MetadataTopicName
 }
 
 // isIdle reports whether the throughput, the sizes or the offsets of a topic show that nothing is written to it.

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file names the log directories of a result, and compares how full they are.
@@ -45,9 +45,9 @@ func (r *Result) shortSubject(d *LogDir) brief.Part {
 }
 
 // used returns the usage of the volume of a log directory that is online, or that of its replicas if the capacity is unknown.
-func (d *LogDir) used() calc.Bytes { return *cmp.Or(d.VolumeUsed, d.Used) }
+func (d *LogDir) used() units.Bytes { return *cmp.Or(d.VolumeUsed, d.Used) }
 
-func (d *LogDir) levelOf(size calc.Bytes) brief.Level {
+func (d *LogDir) levelOf(size units.Bytes) brief.Level {
 	return brief.Level{Bytes: size, Size: valueOf(d.Capacity)}
 }
 
@@ -58,7 +58,7 @@ func (r *Result) isAboveLimit(d LogDir) bool {
 }
 
 // fullness orders log directories by a size: by its share of the capacity if any is known, and else by the size itself.
-func (m *model) fullness(d *LogDir, size calc.Bytes) int64 {
+func (m *model) fullness(d *LogDir, size units.Bytes) int64 {
 	switch {
 	case d.Capacity != nil:
 		return scaled(int64(1_000_000), size, *d.Capacity)
@@ -70,7 +70,7 @@ func (m *model) fullness(d *LogDir, size calc.Bytes) int64 {
 }
 
 // fullestBy returns the log directory in which a size is largest. All must be online.
-func (r *Result) fullestBy(size func(*LogDir) calc.Bytes) *LogDir {
+func (r *Result) fullestBy(size func(*LogDir) units.Bytes) *LogDir {
 	fullest := &r.LogDirs[0]
 	for i := range r.LogDirs {
 		if d := &r.LogDirs[i]; r.model.fullness(d, size(d)) > r.model.fullness(fullest, size(fullest)) {
@@ -81,7 +81,7 @@ func (r *Result) fullestBy(size func(*LogDir) calc.Bytes) *LogDir {
 }
 
 // isSameOnEachBroker reports whether all of several brokers have one log directory, and a size shows as the same figure in each.
-func (r *Result) isSameOnEachBroker(size func(*LogDir) calc.Bytes) bool {
+func (r *Result) isSameOnEachBroker(size func(*LogDir) units.Bytes) bool {
 	w, first := brief.Words{Units: r.Units}, &r.LogDirs[0]
 	return r.hasOneDirEach() && !slices.ContainsFunc(r.LogDirs, func(d LogDir) bool {
 		return d.levelOf(size(&d)).Phrase(w) != first.levelOf(size(first)).Phrase(w)

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -17,11 +16,12 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Draft returns the verdict of a scan, and all that its first screen may show: the headline, a bar per volume, the findings, one
 // table and the next steps. now is the present time, by which an old snapshot gets dates; see [Result.Headline].
-func Draft(r *Result, goals scenario.Goals, now calc.Millis) brief.Draft {
+func Draft(r *Result, goals scenario.Goals, now units.Millis) brief.Draft {
 	s := r.summary(now)
 	d := brief.Draft{
 		Question: strings.TrimSuffix(r.scope(), "."),
@@ -305,7 +305,7 @@ func (r *Result) estimate() brief.Part {
 
 // addBars adds a bar per volume, the cost of the volumes, and a larger disk if no finding is to blame.
 func (r *Result) addBars(d *brief.Draft, own *brief.Entry, prices money.Prices) {
-	var capacity calc.Bytes
+	var capacity units.Bytes
 	seen := map[int]bool{} // the volumes that have a bar
 	for _, dir := range r.LogDirs {
 		bar := brief.Bar{Label: shownPath(dir.Path), Used: valueOf(cmp.Or(dir.VolumeUsed, dir.Used)), Size: valueOf(dir.Capacity)}

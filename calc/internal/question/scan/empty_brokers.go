@@ -4,17 +4,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // emptyBrokers returns the finding for brokers without data, if they could relieve the others.
 func (m *model) emptyBrokers() []Finding {
-	stored := map[*snapshot.Broker]calc.Bytes{}
-	var most calc.Bytes // on the fullest broker that a reassignment could relieve
+	stored := map[*snapshot.Broker]units.Bytes{}
+	var most units.Bytes // on the fullest broker that a reassignment could relieve
 	for _, d := range m.dirs {
 		stored[d.Broker] = sum(stored[d.Broker], d.Replicas)
 		if len(d.replicas) > 1 { // moving the only replica would just fill the other broker as much
@@ -45,7 +45,7 @@ func (m *model) emptyBrokers() []Finding {
 	if m.isMoving() {
 		f.Next = awaitMove
 	} else if !slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.total == 0 }) { // an average needs every capacity
-		var used, total calc.Bytes
+		var used, total units.Bytes
 		for _, v := range m.volumes {
 			if m.countsInAverage(v) {
 				used = sum(used, v.used())

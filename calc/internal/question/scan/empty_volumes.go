@@ -3,10 +3,10 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // doubtSharing leaves the forecast of a volume open if its log directories may be separate disks, which would have a better
@@ -39,4 +39,4 @@ func (m *model) sharingGap() gap.Gap {
 
 // exceedsOneVolume reports whether disk=SIZE is so large that it must be the sum of several volumes of some size.
 // The threshold is halfway between one volume and two.
-func (m *model) exceedsOneVolume(size calc.Bytes) bool { return m.disk > size+size/2 }
+func (m *model) exceedsOneVolume(size units.Bytes) bool { return m.disk > size+size/2 }

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives a throughput to the partitions of which files show only the size. The forecast treats it like a setting.
@@ -25,8 +26,8 @@ func (p *partition) lacksRate() bool { return !p.rate.Known() && len(p.Readings)
 func (p *partition) assumesSteadyState() bool { return p.estimated && p.topic.steady }
 
 // size returns the size of the largest replica. An unassigned copy is not kept up to date, so it counts only if no other was seen.
-func (p *partition) size() calc.Bytes {
-	var assigned, unassigned calc.Bytes
+func (p *partition) size() units.Bytes {
+	var assigned, unassigned units.Bytes
 	hasAssigned := false
 	for i := range p.Logs {
 		if log := &p.Logs[i]; p.disowns(log) {
@@ -56,7 +57,7 @@ func (m *model) estimateRates(r *resolver) {
 		if !mayInfer || !t.any((*partition).lacksRate) || m.UnmodeledTiering(t.Topic) != "" {
 			continue
 		}
-		var sizes []calc.Bytes
+		var sizes []units.Bytes
 		for i := range t.partitions {
 			sizes = append(sizes, t.partitions[i].size())
 		}
@@ -110,7 +111,7 @@ func (m *model) needsAges(t *topic) bool {
 
 // exceedsSettings reports whether a topic is larger than its throughput and key count allow, and no date shows why. Its
 // retention or compaction may then not work.
-func (t *topic) exceedsSettings(r *resolver, settings []calc.Pair, cache *infer.Cache) bool {
+func (t *topic) exceedsSettings(r *resolver, settings []core.Pair, cache *infer.Cache) bool {
 	hasOnlyRate := t.rate.Mean > 0 && t.estimate.Oldest == nil
 	if !hasOnlyRate || t.bytes == 0 || !t.planned.limitKnown() || t.today.log.Compact && t.keyBytes == 0 {
 		return false
@@ -132,10 +133,10 @@ func (t *topic) exceedsSettings(r *resolver, settings []calc.Pair, cache *infer.
 }
 
 // whenMeasured returns the settings that explain a topic's size. A setting is a what-if only if the files show the real value.
-func (r *resolver) whenMeasured(t *topic, settings []calc.Pair) (in calc.Input) {
+func (r *resolver) whenMeasured(t *topic, settings []core.Pair) (in core.Input) {
 	r.inv.Apply(&in, r.topics[t.Name])
 	for _, p := range settings {
-		if row, _, _ := calc.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
+		if row, _, _ := core.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
 			_ = in.Set(p.Key, p.Value) // readSettings has checked it
 		}
 	}
@@ -225,13 +226,13 @@ func (m *model) shareTotal() {
 }
 
 // estimateAssumptions lists what the estimates take for granted.
-func (m *model) estimateAssumptions() (all []calc.Assumption) {
+func (m *model) estimateAssumptions() (all []core.Assumption) {
 	if list := m.topicsWhere(func(t *topic) bool { return t.steady }); list != "" {
-		all = append(all, calc.Assumption{Key: "oldest.record", Why: fmt.Sprintf(
+		all = append(all, core.Assumption{Key: "oldest.record", Why: fmt.Sprintf(
 			"The throughput of %s is estimated from the size and the retention time. A log that is still filling receives more.", list)})
 	}
 	if list := m.topicsWhere(func(t *topic) bool { return t.estimated && !t.steady }); list != "" {
-		all = append(all, calc.Assumption{Key: cluster.TotalKey, Why: fmt.Sprintf(
+		all = append(all, core.Assumption{Key: cluster.TotalKey, Why: fmt.Sprintf(
 			"The throughput of %s is estimated: the total is shared by size and retention time.", list)})
 	}
 	return slices.Concat(all, m.quietAssumptions(), m.smallAssumptions())

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Each test here compares two inputs that differ in one fact, which changes what the input is evidence of.
@@ -38,7 +38,7 @@ func TestGuardsAnUnassignedReplicaDatesNoRecord(t *testing.T) {
 	follower.ListedAt = now
 	for i := range 7 { // one segment per day
 		follower.Segments = append(follower.Segments, snapshot.Segment{
-			Base: 1_000_000 + calc.Offset(i)*8_640_000, Bytes: follower.Bytes / 7, Modified: now - calc.Millis(6-i)*day,
+			Base: 1_000_000 + units.Offset(i)*8_640_000, Bytes: follower.Bytes / 7, Modified: now - units.Millis(6-i)*day,
 		})
 	}
 	assert.Contains(t, g.lossOf(t, limit), "of each partition of orders (at most 26 % of it, and nothing from the last 5 d).")
@@ -50,7 +50,7 @@ func TestGuardsAnUnassignedReplicaDatesNoRecord(t *testing.T) {
 // If many records follow the largest timestamp, they have arrived with older ones. A record that looks old may then be new.
 func TestGuardsBackdatedRecordsLeaveALossUnbounded(t *testing.T) {
 	t.Parallel()
-	for following, isBounded := range map[calc.Offset]bool{0: true, 2_000_000: false} {
+	for following, isBounded := range map[units.Offset]bool{0: true, 2_000_000: false} {
 		g := runningTopic()
 		g.partition.Newest.Timestamp -= 2 * hour
 		g.partition.Newest.Offset -= following
@@ -86,7 +86,7 @@ func TestGuardsStraysAreSavedAfterLostMetadata(t *testing.T) {
 		"__consumer_offsets": "stop-restarts " + string(scan.StepSaveStrays) + " " + rest,
 	} {
 		c, listing := failedCluster(2, 1, "")
-		listing = withLines(listing, "/data/a/"+name+"-0.0123abcd-stray", map[string]calc.Bytes{"00000000000000000000.log": 4096})
+		listing = withLines(listing, "/data/a/"+name+"-0.0123abcd-stray", map[string]units.Bytes{"00000000000000000000.log": 4096})
 		assert.Equal(t, want, kinds(guard(c, listing).ask(t, 0)), name)
 	}
 }

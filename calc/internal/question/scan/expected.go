@@ -3,8 +3,8 @@ package scan
 import (
 	"math/bits"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // setExpected sets the size that a topic's replicas should have. It simulates a healthy topic from an empty log to its steady state,
@@ -22,10 +22,10 @@ func (f *forecaster) setExpected(t *topic) {
 	}
 	type group struct {
 		rate       estimate.PerDay // the sums over the replicas
-		keys, logs calc.Bytes
+		keys, logs units.Bytes
 	}
-	var groups [64]group     // by the number of bits in the throughput
-	var low, high calc.Bytes // the minimum size of one record per key, and the maximum in the steady state
+	var groups [64]group      // by the number of bits in the throughput
+	var low, high units.Bytes // the minimum size of one record per key, and the maximum in the steady state
 	for r := range t.replicas {
 		p := r.partition
 		g := &groups[bits.Len64(uint64(p.rate.Mean))]
@@ -42,7 +42,7 @@ func (f *forecaster) setExpected(t *topic) {
 	if c.log.Compact {
 		t.expected.Low = new(low) // one record per key stays, even if the simulations below give no upper bound
 	}
-	var steadyLow calc.Bytes
+	var steadyLow units.Bytes
 	for _, g := range groups[1:] { // the first has the partitions without traffic
 		if g.logs == 0 {
 			continue
@@ -58,7 +58,7 @@ func (f *forecaster) setExpected(t *topic) {
 		if r.lifetime() > maxAge/fewestCycles {
 			return
 		}
-		r.simulate([]calc.Millis{0, maxAge}, t.parts, &f.sizeSeries)
+		r.simulate([]units.Millis{0, maxAge}, t.parts, &f.sizeSeries)
 		if !f.sizeSeries.settled { // no steady state was reached, and a sum without this group would be too low
 			return
 		}

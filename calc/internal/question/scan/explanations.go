@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the findings about topics that work as they are configured, and still use much of a disk.
@@ -48,7 +48,7 @@ func (m *model) explanations(faults []Finding) (all []Finding) {
 }
 
 // weighs returns the part of a replica that decides whether an explanation is minor.
-func (row causeRow) weighs(m *model, r *replica) calc.Bytes {
+func (row causeRow) weighs(m *model, r *replica) units.Bytes {
 	size := row.explains(m, r)
 	if size > 0 && row.isAboutGrowth {
 		size = sum(size, max(r.growth, 0))
@@ -57,8 +57,8 @@ func (row causeRow) weighs(m *model, r *replica) calc.Bytes {
 }
 
 // largestShareOf returns the largest share of any volume, in millionths, that some part of a topic's replicas has.
-func (m *model) largestShareOf(t *topic, part func(*model, *replica) calc.Bytes) (most int64) {
-	sizes := map[*volume]calc.Bytes{}
+func (m *model) largestShareOf(t *topic, part func(*model, *replica) units.Bytes) (most int64) {
+	sizes := map[*volume]units.Bytes{}
 	for r := range t.replicas {
 		v := r.dir.volume
 		sizes[v] = sum(sizes[v], part(m, r))
@@ -68,11 +68,11 @@ func (m *model) largestShareOf(t *topic, part func(*model, *replica) calc.Bytes)
 }
 
 // mostlyIn returns the size of some part of a compacted topic's replicas, and whether that is over half of those with a known part.
-func (t *topic) mostlyIn(part func(*replica) (size calc.Bytes, known bool)) (total calc.Bytes, most bool) {
+func (t *topic) mostlyIn(part func(*replica) (size units.Bytes, known bool)) (total units.Bytes, most bool) {
 	if !t.today.policyKnown || !t.today.log.Compact {
 		return 0, false
 	}
-	var all calc.Bytes
+	var all units.Bytes
 	for r := range t.replicas {
 		if size, known := part(r); known && !r.orphan {
 			total = sum(total, size)
@@ -85,7 +85,7 @@ func (t *topic) mostlyIn(part func(*replica) (size calc.Bytes, known bool)) (tot
 // bytesWithinLag returns the size of the closed segments that min.compaction.lag.ms keeps from the log cleaner.
 //
 // Kafka: LogCleanerManager.cleanableOffsets.
-func bytesWithinLag(r *replica) (size calc.Bytes, known bool) {
+func bytesWithinLag(r *replica) (size units.Bytes, known bool) {
 	p := r.partition
 	lag := p.topic.today.log.MinCompactionLagMs
 	switch {
@@ -132,7 +132,7 @@ func (p *partition) hasOneSegment() bool {
 
 // bytesInActiveSegment returns the size of a replica's active segment. Without a listing, a scanned log that may have rolled counts as
 // known with 0 bytes, which weighs against the finding.
-func bytesInActiveSegment(r *replica) (size calc.Bytes, known bool) {
+func bytesInActiveSegment(r *replica) (size units.Bytes, known bool) {
 	switch p := r.partition; {
 	case len(r.Segments) > 0:
 		return r.Segments[len(r.Segments)-1].Bytes, true
@@ -161,7 +161,7 @@ func (m *model) activeSegment(t *topic) *Finding {
 }
 
 // roomInLimit returns how much a replica grows until it reaches its size limit, or 0 if a time limit may end the growth sooner.
-func (r *replica) roomInLimit() calc.Bytes {
+func (r *replica) roomInLimit() units.Bytes {
 	p := r.partition
 	c := &p.topic.today
 	ms, limit := c.log.LocalRetention()
@@ -185,7 +185,7 @@ func (r *replica) roomInLimit() calc.Bytes {
 // rest still reaches the limit, so the log exceeds the limit by up to one segment.
 //
 // Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
-func (p *partition) mostWithinLimit() calc.Bytes {
+func (p *partition) mostWithinLimit() units.Bytes {
 	log := &p.topic.today.log
 	_, limit := log.LocalRetention()
 	segment := log.SegmentBytes
@@ -198,7 +198,7 @@ func (p *partition) mostWithinLimit() calc.Bytes {
 // findOvercommitted marks the volumes on which the size limits allow more growth than there is free space.
 func (m *model) findOvercommitted() {
 	for _, v := range m.volumes {
-		var room calc.Bytes
+		var room units.Bytes
 		for _, d := range v.dirs {
 			for _, r := range d.replicas {
 				room = sum(room, r.roomInLimit())
@@ -211,7 +211,7 @@ func (m *model) findOvercommitted() {
 }
 
 // bytesOvercommitted returns the size of a replica, unless its volume has room for all that the size limits allow.
-func (*model) bytesOvercommitted(r *replica) calc.Bytes {
+func (*model) bytesOvercommitted(r *replica) units.Bytes {
 	if r.dir.volume.overcommitted == 0 {
 		return 0
 	}
@@ -222,7 +222,7 @@ func (*model) bytesOvercommitted(r *replica) calc.Bytes {
 // retention.bytes of 100 GiB can grow to 1,200 GiB on a disk of 1 TiB. It names the fullest such volume.
 func (m *model) sizeLimits(t *topic) *Finding {
 	var worst *volume
-	allowed := map[*volume]calc.Bytes{} // the size of the topic's replicas once they have reached the limit
+	allowed := map[*volume]units.Bytes{} // the size of the topic's replicas once they have reached the limit
 	grows := map[*volume]bool{}
 	for r := range t.replicas {
 		v := r.dir.volume
@@ -255,7 +255,7 @@ func (v *volume) pressure() int64 { return millionths(v.used(), v.total) }
 const hotFactor = 3
 
 // smallestSize returns the size of a partition's smallest replica that is up to date. A larger one has a fault of its own.
-func (p *partition) smallestSize() (size calc.Bytes, known bool) {
+func (p *partition) smallestSize() (size units.Bytes, known bool) {
 	for i := range p.replicas {
 		r := &p.replicas[i]
 		isCurrent := !r.orphan && !r.Future && !p.catchesUp(r)
@@ -269,8 +269,8 @@ func (p *partition) smallestSize() (size calc.Bytes, known bool) {
 // siblings describes the partitions of a topic that are no larger than its median.
 type siblings struct {
 	known  bool // the sizes of at least two partitions are known
-	median calc.Bytes
-	age    calc.Millis // the most that any of them can have, or [calc.Never]
+	median units.Bytes
+	age    units.Millis // the most that any of them can have, or [units.Never]
 }
 
 func (t *topic) smallerHalf() siblings {
@@ -278,7 +278,7 @@ func (t *topic) smallerHalf() siblings {
 		return *t.siblings
 	}
 	t.siblings = new(siblings)
-	var sizes []calc.Bytes
+	var sizes []units.Bytes
 	for i := range t.partitions {
 		if size, known := t.partitions[i].smallestSize(); known {
 			sizes = append(sizes, size)
@@ -296,28 +296,28 @@ func (t *topic) smallerHalf() siblings {
 	return *t.siblings
 }
 
-// timeSinceCreation returns for how long a partition has had records, or else for how long it has existed. It is [calc.Never] if that is
+// timeSinceCreation returns for how long a partition has had records, or else for how long it has existed. It is [units.Never] if that is
 // unknown, as it is once records were deleted.
-func (p *partition) timeSinceCreation() calc.Millis {
+func (p *partition) timeSinceCreation() units.Millis {
 	switch log := p.largest; {
 	case log == nil || p.hasDeleted(log):
-		return calc.Never
+		return units.Never
 	case p.estimate.Oldest != nil:
 		return p.estimate.Oldest.High
 	case log.Created > 0 && log.ListedAt >= log.Created:
 		return log.ListedAt - log.Created
 	}
-	return calc.Never
+	return units.Never
 }
 
 // medianSize returns the median size of a topic's partitions, or 0 if fewer than two are known.
-func (t *topic) medianSize() calc.Bytes { return t.smallerHalf().median }
+func (t *topic) medianSize() units.Bytes { return t.smallerHalf().median }
 
 // excessOverSiblings returns by how much a hot partition exceeds the median of its topic without its expired records, or 0.
-func (m *model) excessOverSiblings(p *partition) calc.Bytes {
+func (m *model) excessOverSiblings(p *partition) units.Bytes {
 	size, known := p.smallestSize()
 	others := p.topic.smallerHalf()
-	isHot := func(size calc.Bytes) bool { // equal logs differ by up to a segment
+	isHot := func(size units.Bytes) bool { // equal logs differ by up to a segment
 		return size/hotFactor > others.median && size >= sum(others.median, p.topic.today.log.SegmentBytes)
 	}
 	if !known || !others.known || !isHot(size) {
@@ -338,7 +338,7 @@ func (m *model) excessOverSiblings(p *partition) calc.Bytes {
 	return size - others.median
 }
 
-func (m *model) bytesAboveSiblings(r *replica) calc.Bytes { return m.excessOverSiblings(r.partition) }
+func (m *model) bytesAboveSiblings(r *replica) units.Bytes { return m.excessOverSiblings(r.partition) }
 
 func (m *model) hotPartition(t *topic) *Finding {
 	which, p := affected(t, m.excessOverSiblings)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -18,6 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // findings returns all findings. Data at risk comes first, then the kinds by the size that they affect, and last the minor ones.
@@ -94,15 +95,15 @@ const minorBelow = 5000
 // weight returns the largest share of any volume, in millionths, that a topic uses at the horizon if nothing is deleted.
 // The result is at most [minorBelow], which means that the topic's findings are not minor.
 func (m *model) weight(t *topic) (most int64) {
-	const smallestVolume = 10 * calc.GiB
-	sizes := map[*volume]calc.Bytes{}
+	const smallestVolume = 10 * units.GiB
+	sizes := map[*volume]units.Bytes{}
 	for r := range t.replicas {
 		v := r.dir.volume
 		sizes[v] = sum(sizes[v], r.size(), written(r.partition.rate.High, m.horizon))
 		// A volume of unknown capacity counts as the size of its replicas, and at least as smallestVolume.
 		most = max(most, scaled(int64(1_000_000), sizes[v], cmp.Or(v.total, max(v.replicas, smallestVolume))))
 	}
-	if len(sizes) == 0 || !t.rate.Known() && t.bytes > calc.MiB {
+	if len(sizes) == 0 || !t.rate.Known() && t.bytes > units.MiB {
 		// Without sizes, or without a throughput, nothing shows that the topic stays small. One that is nearly empty is exempt.
 		return minorBelow
 	}
@@ -126,11 +127,11 @@ func affected[T ~int64](t *topic, symptom func(*partition) T) (which string, wor
 	return fmt.Sprintf("%d of %d partitions", count, len(t.partitions)), worst
 }
 
-var logAppendTime = calc.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"}
+var logAppendTime = core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"}
 
 // oldTimestamps returns the finding for a topic whose new records are already older than retention.ms, or nil.
 func (m *model) oldTimestamps(t *topic) *Finding {
-	which, p := affected(t, func(p *partition) calc.Millis {
+	which, p := affected(t, func(p *partition) units.Millis {
 		if !p.expiresOnArrival {
 			return 0
 		}
@@ -157,7 +158,7 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 	retention, _ := t.today.localTime()
 	key, _ := t.today.log.LocalRetentionKeys()
 	// ahead is how far a partition's largest timestamp is in the future, and overdue for how long a segment should have been deleted.
-	if which, p := affected(t, func(p *partition) calc.Millis { return p.ahead }); p != nil {
+	if which, p := affected(t, func(p *partition) units.Millis { return p.ahead }); p != nil {
 		f := &Finding{
 			ID: RetentionBlocked, Title: fmt.Sprintf("A future timestamp blocks retention in topic %s", t.Name),
 			Cause: "Kafka keeps a segment, and all later ones, until its largest timestamp expires.",
@@ -167,8 +168,8 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 		fix, effect := logAppendTime, "This command makes brokers set the timestamps of new records."
 		// A limit keeps the producers' timestamps, but helps only if it is stricter than today's, and would have rejected these records.
 		// The limit that is advised is 1 h, and older brokers lack the config.
-		if limit := t.today.log.TimestampAfterMax; limit > calc.Hour && p.ahead > calc.Hour && t.today.version >= afterMaxSince {
-			fix, effect = calc.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
+		if limit := t.today.log.TimestampAfterMax; limit > units.Hour && p.ahead > units.Hour && t.today.version >= afterMaxSince {
+			fix, effect = core.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
 		}
 		f.Next = "The blocked segments stay; --free SIZE shows how to delete them. Fix the producer's timestamps."
 		if !t.today.log.LogAppendTime { // otherwise brokers already set the timestamps, and neither fix changes anything
@@ -177,7 +178,7 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 		}
 		return f
 	}
-	which, p := affected(t, func(p *partition) calc.Millis { return p.overdue })
+	which, p := affected(t, func(p *partition) units.Millis { return p.overdue })
 	if p == nil {
 		return nil
 	}
@@ -197,14 +198,14 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 	return f
 }
 
-func overdueText(t *topic, which string, overdue calc.Millis) string {
+func overdueText(t *topic, which string, overdue units.Millis) string {
 	retention, _ := t.today.localTime()
 	key, _ := t.today.log.LocalRetentionKeys()
 	return fmt.Sprintf("In %s, whole segments are up to %s older than %s (%s).", which, format.Duration(overdue), key, format.Duration(retention))
 }
 
 func (m *model) retentionPending(t *topic) *Finding {
-	which, p := affected(t, func(p *partition) calc.Millis { return p.pending })
+	which, p := affected(t, func(p *partition) units.Millis { return p.pending })
 	if p == nil {
 		return nil
 	}
@@ -218,7 +219,7 @@ func (m *model) retentionPending(t *topic) *Finding {
 }
 
 // afterMaxSince is the first version with message.timestamp.after.max.ms.
-const afterMaxSince calc.Version = 3_06_00
+const afterMaxSince units.Version = 3_06_00
 
 // unlimitedGrowth returns the finding for a topic from which nothing is ever deleted, or nil.
 func (m *model) unlimitedGrowth(t *topic) *Finding {
@@ -242,17 +243,17 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	} else if t.holdsState() { // such as a changelog, or a topic whose name starts with _
 		f.Next = "Its owner probably needs every record, so plan disk space for it."
 	}
-	var daily calc.Bytes
+	var daily units.Bytes
 	for r := range t.replicas {
-		daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
+		daily = sum(daily, written(r.partition.rate.Mean, units.Day))
 	}
 	if t.hasLocalLimit() { // remote storage has one copy of each record, so the growth does not count the replicas
 		f.Title = fmt.Sprintf("Topic %s grows without limit in remote storage", t.Name)
 		if t.rate.Known() {
-			f.Evidence = fmt.Sprintf("It grows by %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
+			f.Evidence = fmt.Sprintf("It grows by %s per day.", m.units.Size(written(t.rate.Mean, units.Day)))
 		}
 	} else if t.rate.Known() && t.logs == 0 { // the input has no sizes of its replicas
-		f.Evidence = fmt.Sprintf("It receives %s per day.", m.units.Size(written(t.rate.Mean, calc.Day)))
+		f.Evidence = fmt.Sprintf("It receives %s per day.", m.units.Size(written(t.rate.Mean, units.Day)))
 	} else if t.rate.Known() {
 		f.Evidence = fmt.Sprintf("With all replicas, it uses %s, and grows by %s per day.", m.units.Size(t.bytes), m.units.Size(daily))
 	}
@@ -261,11 +262,11 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 
 // growthOn states the size of a topic's replicas on a volume, and how much is written to them per day.
 func (m *model) growthOn(t *topic, v *volume) brief.Part {
-	var size, daily calc.Bytes
+	var size, daily units.Bytes
 	for r := range t.replicas {
 		if r.dir.volume == v && !r.orphan {
 			size = sum(size, r.Bytes)
-			daily = sum(daily, written(r.partition.rate.Mean, calc.Day))
+			daily = sum(daily, written(r.partition.rate.Mean, units.Day))
 		}
 	}
 	w := brief.Words{Units: m.units}
@@ -292,7 +293,7 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 	key, _ := t.today.log.LocalRetentionKeys()
 	f := &Finding{
 		ID: SegmentNotRolled, Title: fmt.Sprintf("Topic %s keeps expired records, because its segments roll late", t.Name),
-		short: brief.Words{}.Say("the segments of topic %s roll late", calc.Printable(t.Name)),
+		short: brief.Words{}.Say("the segments of topic %s roll late", core.Printable(t.Name)),
 		Cause: fmt.Sprintf("Kafka deletes only whole segments, which roll at %s or after %s.",
 			m.units.Size(t.today.log.SegmentBytes), format.Duration(t.today.log.SegmentMs)),
 		Evidence: fmt.Sprintf("The oldest record is %s old; %s is %s.", format.Duration(ageOf(t.estimate.Oldest)), key,
@@ -315,16 +316,16 @@ func (m *model) segmentNotRolled(t *topic) *Finding {
 
 // fasterRoll returns a segment.ms that suits the retention. It is at least 10 min, or the retention if that is shorter, and never
 // under a second.
-func (t *topic) fasterRoll() calc.Millis {
+func (t *topic) fasterRoll() units.Millis {
 	retention, _ := t.today.localTime()
-	return max(remedy.SegmentTime(retention), min(retention, 10*calc.Minute), calc.Second)
+	return max(remedy.SegmentTime(retention), min(retention, 10*units.Minute), units.Second)
 }
 
 // remoteSegmentsWith returns the sentence with the number of remote segments if a segment.ms multiplies it, or else "".
-func (t *topic) remoteSegmentsWith(roll calc.Millis) string {
+func (t *topic) remoteSegmentsWith(roll units.Millis) string {
 	var remote outcome.RemoteSegments
 	for i := range t.partitions {
-		remote.AddLogs(t.today.log, written(t.partitions[i].rate.Mean, calc.Day), 1, []calc.Pair{{Key: "segment.ms", Value: roll.Text()}})
+		remote.AddLogs(t.today.log, written(t.partitions[i].rate.Mean, units.Day), 1, []core.Pair{{Key: "segment.ms", Value: roll.Text()}})
 	}
 	if clause := remote.Clause(); clause != "" {
 		return fmt.Sprintf("If that setting stays, topic %s gets %s.", t.Name, clause)
@@ -380,7 +381,7 @@ func (m *model) cleanerStalled(t *topic) *Finding {
 }
 
 func (m *model) openTransaction(t *topic) *Finding {
-	which, p := affected(t, func(p *partition) calc.Offset {
+	which, p := affected(t, func(p *partition) units.Offset {
 		if !p.openTransaction {
 			return 0
 		}
@@ -401,7 +402,7 @@ func (m *model) openTransaction(t *topic) *Finding {
 }
 
 func (m *model) uploadLags(t *topic) *Finding {
-	which, p := affected(t, func(p *partition) calc.Bytes { return p.notUploaded })
+	which, p := affected(t, func(p *partition) units.Bytes { return p.notUploaded })
 	if p == nil {
 		return nil
 	}
@@ -441,19 +442,19 @@ func (m *model) metadataFindings() []Finding {
 	if check == nil || !render.Unsafe(check) {
 		return nil
 	}
-	fix := []calc.Pair{{Key: "retention.ms", Value: "-1"}}
+	fix := []core.Pair{{Key: "retention.ms", Value: "-1"}}
 	// The input may not show the topic, and the command then needs only its name. check.Least is the shortest retention that is safe.
-	t := cmp.Or(m.Topic(calc.MetadataTopicName), &snapshot.Topic{Name: calc.MetadataTopicName})
+	t := cmp.Or(m.Topic(core.MetadataTopicName), &snapshot.Topic{Name: core.MetadataTopicName})
 	longer := advice.Setting{Key: "retention.ms", Before: m.TopicConfig(t)["retention.ms"], After: strconv.FormatInt(int64(check.Least.Advised), 10)}
 	// A finite retention is advised only if one is enough, and if it is no shorter than today's, which would delete metadata.
 	if check.Least.OK && !advice.EffectOf(nil, longer).Deletes() {
 		fix[0].Value = longer.After
 	}
 	if check.Config.Log.RetentionBytes >= 0 { // a size limit deletes metadata of any age
-		fix = append(fix, calc.Pair{Key: "retention.bytes", Value: "-1"})
+		fix = append(fix, core.Pair{Key: "retention.bytes", Value: "-1"})
 	}
 	all := []Finding{{
-		ID: MetadataAtRisk, Topic: new(calc.MetadataTopicName), Title: "Remote segments can outlive their metadata",
+		ID: MetadataAtRisk, Topic: new(core.MetadataTopicName), Title: "Remote segments can outlive their metadata",
 		Cause: "Brokers rebuild their list of remote segments from __remote_log_metadata.", Evidence: m.metadataSummary,
 		Next: `Retain the metadata longer, which uses more disk space. "partsize check SNAPSHOT" has the details.`,
 	}}
@@ -464,7 +465,7 @@ func (m *model) metadataFindings() []Finding {
 	}
 	for _, group := range check.TrapGroups() {
 		for _, trap := range group.All {
-			topic := cmp.Or(trap.Topic, calc.MetadataTopicName)
+			topic := cmp.Or(trap.Topic, core.MetadataTopicName)
 			all = append(all, Finding{
 				ID: string(trap.Kind), Topic: &topic, subject: topic, Title: trap.Kind.Title(), Cause: trap.Why,
 				Evidence: fmt.Sprintf("Topic %s has %s=%s.", topic, trap.Key, trap.Found), Next: trap.Way,

@@ -10,32 +10,33 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestFindingsOfATopic(t *testing.T) {
-	stable := func(behind calc.Offset, lookupAge calc.Millis) func(*snapshot.Partition) {
+	stable := func(behind units.Offset, lookupAge units.Millis) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) {
 			for i := range p.Readings {
 				p.Readings[i].Stable = p.Readings[0].End - behind
 			}
 			p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now - lookupAge,
-				Offset: p.Readings[2].End - calc.Offset(lookupAge/10), Timestamp: now - lookupAge})
+				Offset: p.Readings[2].End - units.Offset(lookupAge/10), Timestamp: now - lookupAge})
 		}
 	}
-	uploaded := func(behind calc.Bytes) func(*snapshot.Partition) {
+	uploaded := func(behind units.Bytes) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) {
-			p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-calc.Offset(behind/recordBytes))
+			p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-units.Offset(behind/recordBytes))
 		}
 	}
-	follower := func(size calc.Bytes) func(*snapshot.Partition) {
+	follower := func(size units.Bytes) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) { compactedTo(5 * GiB)(p); p.Logs[1].Bytes = size }
 	}
-	datedBack := func(by calc.Millis) func(*snapshot.Partition) {
+	datedBack := func(by units.Millis) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) {
 			p.Lookups[0].Timestamp, p.Newest.Timestamp = p.Lookups[0].Timestamp-by, now-by
 		}
@@ -48,7 +49,7 @@ func TestFindingsOfATopic(t *testing.T) {
 		"defaults, just before a deletion":       {topic{rate: 100, age: 14*day - hour}, ""},
 		"still filling":                          {topic{rate: 1e5, age: day, young: true}, ""},
 		"limited by size only":                   {topic{rate: 1e5, age: day, config: "retention.ms=-1 retention.bytes=9GB"}, ""},
-		"clock 2 min ahead":                      {topic{rate: 1e5, age: 7 * day, edit: futureRecord(2 * calc.Minute)}, ""},
+		"clock 2 min ahead":                      {topic{rate: 1e5, age: 7 * day, edit: futureRecord(2 * units.Minute)}, ""},
 		"future record":                          {topic{rate: 1e5, age: day, edit: futureRecord(day)}, scan.RetentionBlocked},
 		"future record, compacted":               {topic{rate: 1e5, age: day, config: compacted, edit: futureRecord(day)}, ""},
 		"expired segments":                       {topic{rate: 1e5, age: 9 * day}, scan.RetentionPending},
@@ -63,8 +64,8 @@ func TestFindingsOfATopic(t *testing.T) {
 		"no retention":                  {topic{rate: 1e5, age: day, config: "retention.ms=-1"}, scan.UnlimitedGrowth},
 		"no retention, idle":            {topic{age: day, config: "retention.ms=-1"}, ""},
 		"slow topic":                    {topic{rate: 100, age: 4 * day, config: "retention.ms=1d"}, scan.SegmentNotRolled},
-		"running transaction":           {topic{rate: 1e5, age: day, edit: stable(1000, 15*calc.Minute)}, ""},
-		"hanging transaction":           {topic{rate: 1e5, age: day, edit: stable(200_000, 15*calc.Minute)}, scan.OpenTransaction},
+		"running transaction":           {topic{rate: 1e5, age: day, edit: stable(1000, 15*units.Minute)}, ""},
+		"hanging transaction":           {topic{rate: 1e5, age: day, edit: stable(200_000, 15*units.Minute)}, scan.OpenTransaction},
 		"uploading":                     {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(GiB + GiB/2)}, ""},
 		"not uploading":                 {topic{rate: 1e5, age: day, config: tiered, edit: uploaded(5 * GiB)}, scan.UploadLags},
 		"a replica is due for cleaning": {topic{rate: 1e5, age: 9 * day, config: compacted, edit: follower(12 * GiB)}, ""},
@@ -81,7 +82,7 @@ func TestFindingsOfATopic(t *testing.T) {
 func TestAStalledReplicaWithoutAListingIsComparedWithASmallerOne(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 103))
 	for range 20 {
-		middle, largest := calc.Bytes(10+random.IntN(19))*GiB, calc.Bytes(30+random.IntN(30))*GiB
+		middle, largest := units.Bytes(10+random.IntN(19))*GiB, units.Bytes(30+random.IntN(30))*GiB
 		sizes := func(p *snapshot.Partition) {
 			compactedTo(10 * GiB)(p)
 			p.Logs[1].Bytes, p.Logs[2].Bytes = middle, largest
@@ -98,7 +99,7 @@ func TestAStalledReplicaWithoutAListingIsComparedWithASmallerOne(t *testing.T) {
 
 func TestACopyLagExcusesLateUploadsOnlyIfNeitherLimitIsZero(t *testing.T) {
 	fiveGiBWait := func(p *snapshot.Partition) {
-		p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-calc.Offset(5*GiB/recordBytes))
+		p.Lookups, p.LocalStart, p.LastTiered = nil, new(p.Readings[0].Start), new(p.Readings[2].End-units.Offset(5*GiB/recordBytes))
 	}
 	for _, ms := range []string{"0", "-1", "20h"} {
 		for _, bytes := range []string{"0", "-1", "6GiB"} {
@@ -140,9 +141,9 @@ func TestSpaceOutsideReplicas(t *testing.T) {
 func TestMetadataAtRisk(t *testing.T) {
 	c := newCluster(3, 1, TiB).add(topic{name: "t", replicas: 3, rate: 1e5, age: day,
 		config: "remote.storage.enable=true local.retention.ms=1d retention.ms=30d"})
-	c.add(topic{name: calc.MetadataTopicName, replicas: 3, rate: 1, age: day, config: "retention.ms=-1"})
+	c.add(topic{name: core.MetadataTopicName, replicas: 3, rate: 1, age: day, config: "retention.ms=-1"})
 	assert.Empty(t, found(c.scan(t)))
-	r := c.scan(t, calc.MetadataTopicName+":retention.ms=7d")
+	r := c.scan(t, core.MetadataTopicName+":retention.ms=7d")
 	assert.Equal(t, "metadata-at-risk __remote_log_metadata", found(r)[0])
 	assert.True(t, r.AtRisk)
 }
@@ -173,7 +174,7 @@ func TestServiceThatHidesSizes(t *testing.T) {
 
 func TestLoweredRetentionDecidesNoVerdict(t *testing.T) {
 	lowered := topic{name: "t", rate: 1e5, age: 3 * day, config: "retention.ms=1d", history: true}
-	for capacity, want := range map[calc.Bytes]scan.Verdict{TiB: scan.Fits, 100 * GiB: scan.Unknown} {
+	for capacity, want := range map[units.Bytes]scan.Verdict{TiB: scan.Fits, 100 * GiB: scan.Unknown} {
 		r := newCluster(1, 1, capacity).add(lowered).free(t, GiB, "")
 		assert.Equal(t, want, r.LogDirs[0].Verdict)
 		assert.False(t, r.AtRisk)

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the first step for a disk that is too full. No step deletes a record that has not expired. cause_steps.go has
@@ -16,9 +16,9 @@ import (
 
 const (
 	// byHand is how long a step is assumed to take that a person carries out.
-	byHand = calc.Hour
+	byHand = units.Hour
 	// noticeableWait is the time from which a step says how long it takes. Someone who sees no effect may cut a healthy topic next.
-	noticeableWait = 10 * calc.Minute
+	noticeableWait = 10 * units.Minute
 	// nearlyFull is the usage, in thousandths, from which a disk without a forecast can be full at any time.
 	nearlyFull = 950
 )
@@ -31,7 +31,7 @@ type adviser struct {
 	causes  []cause
 	planner *planner
 	plan    func() *Balanced
-	need    calc.Bytes // to stay within the usage limit
+	need    units.Bytes // to stay within the usage limit
 	// mayDelete reports that --free has asked, so a step has its commands even if they remove expired records or older values.
 	mayDelete bool
 	room      *FirstStep // see [adviser.makeRoom]
@@ -177,7 +177,7 @@ func (s *FirstStep) fallBackOn(room *FirstStep, message string, args ...any) {
 }
 
 // mayFillWithin reports whether the disk can be full before some time has passed.
-func (a *adviser) mayFillWithin(wait calc.Millis) bool {
+func (a *adviser) mayFillWithin(wait units.Millis) bool {
 	if earliest := a.d.FullIn.Earliest; earliest != nil {
 		return *earliest < wait
 	}
@@ -284,7 +284,7 @@ func Remedy(r *Result) *brief.Remedy {
 }
 
 // freeStep returns the flags that list the ways to free a size in a log directory.
-func (r *Result) freeStep(d *LogDir, size calc.Bytes) string {
+func (r *Result) freeStep(d *LogDir, size units.Bytes) string {
 	step := "--free " + r.Units.SettingUp(size)
 	if usual, _ := r.target(""); usual != d && d.Broker != nil { // it is online, so there is no error
 		step += " --on " + d.at.flag()

@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // screenOf returns the text of a scan on one line, and its result.
@@ -33,17 +33,17 @@ func TestGuardsFirstStepDeletesNoUnexpiredRecord(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(testsize.Pick(20, 400)) {
 		random, c, logs := rand.New(rand.NewPCG(seed, 93)), newCluster(1, 1, 0), map[string][]*unevenLog{}
-		var total calc.Bytes
+		var total units.Bytes
 		for _, name := range []string{"a", "b"}[:1+random.IntN(2)] {
 			logs[name] = drawTopic(t, random, c, name)
 			for _, l := range logs[name] {
 				total += l.bytes(l.start, l.end)
 			}
 		}
-		if total < 100*calc.MiB {
+		if total < 100*units.MiB {
 			continue
 		}
-		c.capacity = total / calc.Bytes(82+random.IntN(16)) * 100
+		c.capacity = total / units.Bytes(82+random.IntN(16)) * 100
 		screen, r := screenOf(t, answer.Scan{Remedy: true}, c, "horizon=1h")
 		what := fmt.Sprintf("seed %d: %s", seed, screen)
 		require.NotNil(t, r.FirstStep, what)
@@ -75,19 +75,19 @@ func TestGuardsFirstStepDeletesNoUnexpiredRecord(t *testing.T) {
 
 func assertOnlyExpiredAreDeleted(t *testing.T, logs []*unevenLog, change, what string) {
 	key, value, _ := strings.Cut(change, "=")
-	number, err := calc.ParseBytes(value)
+	number, err := units.ParseBytes(value)
 	if strings.HasSuffix(key, ".ms") {
-		var time calc.Millis
-		time, err = calc.ParseMillis(value)
-		number = calc.Bytes(time)
+		var time units.Millis
+		time, err = units.ParseMillis(value)
+		number = units.Bytes(time)
 	}
 	require.NoError(t, err, what)
-	const end = scanAt + 10*calc.Minute
+	const end = scanAt + 10*units.Minute
 	for _, l := range logs {
 		start, _, _, _ := l.play(t, end, fmt.Sprintf("%s=%d", key, int64(number)), 1).Offsets()
 		if start > l.start {
 			written, _ := l.record(start - 1)
-			assert.GreaterOrEqual(t, l.plan.Log.RetentionMs, calc.Millis(0), what)
+			assert.GreaterOrEqual(t, l.plan.Log.RetentionMs, units.Millis(0), what)
 			assert.LessOrEqual(t, written, end-l.plan.Log.RetentionMs, what)
 		}
 	}
@@ -110,7 +110,7 @@ func TestGuardsTheCauseDecidesTheFirstStep(t *testing.T) {
 		config: "cleanup.policy=compact segment.ms=365d segment.bytes=2147483647"}
 	for name, want := range map[string]struct {
 		topic       topic
-		other       calc.Bytes
+		other       units.Bytes
 		cause, kind string
 		says        string
 	}{

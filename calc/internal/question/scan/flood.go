@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file forecasts the writes that a listing cannot tell from the end of a replica's copy. They are no throughput, so they give only a
@@ -17,7 +18,7 @@ import (
 // flood is when such writes fill a volume if they last.
 type flood struct {
 	topic  *topic // with the fastest of them
-	fullIn calc.Millis
+	fullIn units.Millis
 }
 
 // possibleFlood returns the writes of that kind to a replica. Its pace is 0 if there are none, or if the throughput is known otherwise.
@@ -46,7 +47,7 @@ func (m *model) findFloods(v *volume) {
 	}
 	// Weaker evidence is enough if there is no time for another scan.
 	v.flood = m.floodOn(v, func(s estimate.Sign) bool { return alarms(s) || s == estimate.Slowed })
-	if v.flood != nil && v.flood.fullIn > calc.Day {
+	if v.flood != nil && v.flood.fullIn > units.Day {
 		v.flood = m.floodOn(v, alarms)
 	}
 	if f := m.floodOn(v, func(estimate.Sign) bool { return true }); f != nil && (v.notice == nil || f.fullIn < v.notice.FullIn) {
@@ -56,7 +57,7 @@ func (m *model) findFloods(v *volume) {
 
 // floodOn returns when the possible floods with some signs fill a volume, or nil if they do not.
 func (m *model) floodOn(v *volume, counts func(estimate.Sign) bool) *flood {
-	var added []calc.Bytes
+	var added []units.Bytes
 	paces := map[*topic]estimate.PerDay{}
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
@@ -65,7 +66,7 @@ func (m *model) floodOn(v *volume, counts func(estimate.Sign) bool) *flood {
 				continue
 			}
 			if added == nil {
-				added = make([]calc.Bytes, len(m.times))
+				added = make([]units.Bytes, len(m.times))
 			}
 			paces[t] = sum(paces[t], f.Pace)
 			for i, at := range m.times {
@@ -76,7 +77,7 @@ func (m *model) floodOn(v *volume, counts func(estimate.Sign) bool) *flood {
 	if added == nil || v.total == 0 {
 		return nil
 	}
-	full := m.reach(v.room(), func(i int) calc.Bytes { return sum(v.usage[i].likely(), added[i]) })
+	full := m.reach(v.room(), func(i int) units.Bytes { return sum(v.usage[i].likely(), added[i]) })
 	if full == nil {
 		return nil
 	}
@@ -84,7 +85,7 @@ func (m *model) floodOn(v *volume, counts func(estimate.Sign) bool) *flood {
 }
 
 // growthAt returns what some writes add to a replica within a period, as far as its retention keeps them.
-func (r *replica) growthAt(pace estimate.PerDay, period calc.Millis) calc.Bytes {
+func (r *replica) growthAt(pace estimate.PerDay, period units.Millis) units.Bytes {
 	c := &r.partition.topic.planned
 	size := sum(r.Bytes, written(pace, period))
 	if retention, limited := c.localTime(); limited && period > retention { // today's records have expired by then
@@ -118,7 +119,7 @@ func (d *LogDir) flood() *flood {
 
 // aboutFlood returns the statement for a log directory whose time is that of a possible flood.
 func (r *Result) aboutFlood(d *LogDir, s summary, isOld bool) statement {
-	w, name := brief.Words{}, calc.Printable(d.flood().topic.Name)
+	w, name := brief.Words{}, core.Printable(d.flood().topic.Name)
 	s.state.OneSentence = true
 	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
 	if !isOld {

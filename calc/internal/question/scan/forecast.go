@@ -3,9 +3,9 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -13,10 +13,10 @@ const (
 	// intervals are more exact. A cluster gets replicaIntervals divided by its replicas, within these bounds. See [forecastTimes].
 	fewestIntervals, mostIntervals = 64, 512
 	replicaIntervals               = 1_000_000
-	shortestInterval               = 30 * calc.Second
+	shortestInterval               = 30 * units.Second
 	// pastIntervals cover pastSpan, or the horizon if that is shorter.
 	pastIntervals = 28
-	pastSpan      = 7 * calc.Day
+	pastSpan      = 7 * units.Day
 
 	// The parts say how finely a log is simulated: see [run.coarsen]. In a cluster with more than detailedPartitions, the largest
 	// topics get mediumParts, until they have that many partitions together. The others get coarseParts, and their logs share a
@@ -32,21 +32,21 @@ type usage []level
 
 // level is the usage at one time.
 type level struct {
-	low calc.Bytes // at the lowest throughput
+	low units.Bytes // at the lowest throughput
 	// mean and high are the peak since the previous time, at the average and at the highest throughput.
-	mean, high calc.Bytes
+	mean, high units.Bytes
 	// meanCopy and highCopy come on top: the largest copy that the log cleaner makes. It cleans one log at a time.
-	meanCopy, highCopy calc.Bytes
+	meanCopy, highCopy units.Bytes
 	// guess is the part of high that rests on unknown configs or keys. See [forecaster.markGuess].
-	guess calc.Bytes
+	guess units.Bytes
 }
 
-func (l *level) highest() calc.Bytes { return intmath.Add(l.high, l.highCopy) }
+func (l *level) highest() units.Bytes { return intmath.Add(l.high, l.highCopy) }
 
-func (l *level) likely() calc.Bytes { return intmath.Add(l.mean, l.meanCopy) }
+func (l *level) likely() units.Bytes { return intmath.Add(l.mean, l.meanCopy) }
 
 // add adds the usage of a replica whose size is now. With a sign of -1, it removes it again, except for its copies.
-func (u usage) add(replica usage, now, sign calc.Bytes) {
+func (u usage) add(replica usage, now, sign units.Bytes) {
 	u[0].low += sign * now
 	u[0].mean += sign * now
 	u[0].high += sign * now
@@ -62,7 +62,7 @@ func (u usage) add(replica usage, now, sign calc.Bytes) {
 }
 
 // peak returns the peak at the average and at the highest throughput.
-func (u usage) peak() (mean, high calc.Bytes) {
+func (u usage) peak() (mean, high units.Bytes) {
 	for _, l := range u {
 		mean = max(mean, l.likely())
 		high = max(high, l.highest())
@@ -71,7 +71,7 @@ func (u usage) peak() (mean, high calc.Bytes) {
 }
 
 // certainPeak returns the peak at the highest throughput, without what rests on unknown configs or keys.
-func (u usage) certainPeak() (peak calc.Bytes) {
+func (u usage) certainPeak() (peak units.Bytes) {
 	for _, l := range u {
 		peak = max(peak, l.highest()-l.guess)
 	}
@@ -80,7 +80,7 @@ func (u usage) certainPeak() (peak calc.Bytes) {
 
 // forecastTimes returns the times from 0 to the horizon at which usage is known. A fill time is interpolated between two of
 // them, so each is at most a third later than the one before. A long horizon then does not blur the next hours.
-func forecastTimes(horizon calc.Millis, replicas int) (times []calc.Millis) {
+func forecastTimes(horizon units.Millis, replicas int) (times []units.Millis) {
 	intervals := int64(min(max(replicaIntervals/max(replicas, 1), fewestIntervals), mostIntervals))
 	for i, t := intervals, horizon; t > 0; {
 		times = append(times, t)
@@ -103,14 +103,14 @@ func (m *model) rank() (total int) {
 		t.parts, t.isSmall = fineParts, total > detailedPartitions
 		total += len(t.partitions)
 	}
-	var weight calc.Bytes
+	var weight units.Bytes
 	for _, t := range m.topics {
 		weight = sum(weight, t.weight())
 	}
 	for _, t := range m.topics {
 		// A minor topic is simulated in steps of up to a day, unless its throughput rises.
 		if t.weight() < weight/minorShare && !t.estimate.Shape.Rises() {
-			t.grain = calc.Day
+			t.grain = units.Day
 		}
 		if t.isSmall {
 			t.parts = coarseParts
@@ -122,7 +122,7 @@ func (m *model) rank() (total int) {
 }
 
 // weight returns what a topic stores, and what one replica of it may receive in a week.
-func (t *topic) weight() calc.Bytes { return sum(t.bytes, written(t.rate.High, pastSpan)) }
+func (t *topic) weight() units.Bytes { return sum(t.bytes, written(t.rate.High, pastSpan)) }
 
 // partitionsPerReport is how many partitions are simulated between two calls of a [Progress].
 const partitionsPerReport = 16
@@ -146,8 +146,8 @@ func (m *model) forecast(progress Progress) bool {
 		d.usage = make(usage, len(m.times))
 		for k := range layers {
 			// The chart has a layer for each of the largest topics, and one for all others.
-			d.layers[k] = make([]calc.Bytes, len(m.times))
-			d.past[k] = make([]calc.Bytes, pastIntervals)
+			d.layers[k] = make([]units.Bytes, len(m.times))
+			d.past[k] = make([]units.Bytes, pastIntervals)
 		}
 	}
 	f := m.newForecaster()

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Each test here has an input of which the forecast must not drop or guess a part.
@@ -26,7 +26,7 @@ func TestBrokersWithDifferentDefaultsAreForecastWithTheLongest(t *testing.T) {
 }
 
 // withSizes returns a cluster of which only the configs and the sizes are known. Each broker has one partition of orders.
-func withSizes(config string, sizes ...calc.Bytes) *cluster {
+func withSizes(config string, sizes ...units.Bytes) *cluster {
 	c := newCluster(len(sizes), 1, 1000e9)
 	c.BootstrapServer = ""
 	return c.add(topic{name: "orders", partitions: len(sizes), config: config, edit: func(p *snapshot.Partition) {
@@ -56,7 +56,7 @@ func TestPendingRetentionCountsBesideOtherGrowth(t *testing.T) {
 
 func TestUnknownRetentionCountsItsGrowthOnce(t *testing.T) {
 	t.Parallel()
-	for rate, want := range map[calc.Bytes]scan.Verdict{250_000: scan.Fits, 400_000: scan.Unknown} { // 713 GB and 1.14 TB without retention
+	for rate, want := range map[units.Bytes]scan.Verdict{250_000: scan.Fits, 400_000: scan.Unknown} { // 713 GB and 1.14 TB without retention
 		c := newCluster(1, 1, 1000e9).add(topic{name: "orders", rate: rate, age: 3 * day, young: true, history: true})
 		c.Topics[0].Config = nil
 		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, rate)
@@ -104,7 +104,7 @@ func TestFutureRecordBlocksCompactionOnlyWithALag(t *testing.T) {
 			config: "cleanup.policy=compact min.compaction.lag.ms=" + lag, edit: func(p *snapshot.Partition) {
 				compactedTo(20 * GiB)(p)
 				p.Newest = &snapshot.Record{Offset: p.Readings[0].End - 1e6, Timestamp: now + 900*day}
-				p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + calc.Minute, Offset: p.Newest.Offset, Timestamp: p.Newest.Timestamp})
+				p.Lookups = append(p.Lookups, snapshot.Lookup{Time: now + units.Minute, Offset: p.Newest.Offset, Timestamp: p.Newest.Timestamp})
 			}})
 		assert.Equal(t, want, c.scan(t).LogDirs[0].Verdict, lag)
 	}
@@ -112,7 +112,7 @@ func TestFutureRecordBlocksCompactionOnlyWithALag(t *testing.T) {
 
 func TestOldTimestampsMakeNoTransactionHang(t *testing.T) {
 	t.Parallel()
-	for open, hangs := range map[calc.Offset]bool{5000: false, 3 * 86_400_000: true} { // the records of 5 s, and of 3 d
+	for open, hangs := range map[units.Offset]bool{5000: false, 3 * 86_400_000: true} { // the records of 5 s, and of 3 d
 		c := newCluster(1, 1, TiB).add(topic{name: "users", rate: 1e6, age: 100 * day, young: true, history: true,
 			config: "cleanup.policy=compact", edit: func(p *snapshot.Partition) {
 				compactedTo(20 * GiB)(p)
@@ -140,14 +140,14 @@ func TestOfflineLogDirKeepsItsShareOfTheDiskSize(t *testing.T) {
 	t.Parallel()
 	c := newCluster(1, 2, 0).add(topic{name: "orders", rate: 1000, age: day})
 	c.Brokers[0].LogDirs[1].Error = "KafkaStorageException"
-	assert.Equal(t, calc.Bytes(300e9), *c.scan(t, "disk=2x300GB").LogDirs[1].Capacity)
+	assert.Equal(t, units.Bytes(300e9), *c.scan(t, "disk=2x300GB").LogDirs[1].Capacity)
 }
 
 func TestExpectedSizeIncludesIdleCompactedPartitions(t *testing.T) {
 	t.Parallel()
 	c := newCluster(1, 1, TiB).add(topic{name: "users", partitions: 2, rate: 100_000, age: 100 * day, young: true,
 		config: "cleanup.policy=compact", edit: func(p *snapshot.Partition) {
-			compactedTo(20 * GiB * calc.Bytes(1+9*p.ID))(p)
+			compactedTo(20 * GiB * units.Bytes(1+9*p.ID))(p)
 			if p.ID == 1 {
 				silentFor(200 * day)(p)
 			}

@@ -14,12 +14,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -31,7 +33,7 @@ const (
 func TestForecastOfRealBrokers(t *testing.T) {
 	var measured map[string]struct {
 		Horizon string
-		Peaks   map[string]calc.Bytes
+		Peaks   map[string]units.Bytes
 	}
 	data, err := os.ReadFile("testdata/measured.json")
 	require.NoError(t, err)
@@ -54,26 +56,26 @@ func TestForecastContinuesASimulation(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	for range testsize.Pick(30, 150) {
-		rate, at := calc.Bytes(1000<<random.IntN(12)), 2*day+calc.Millis(random.Int64N(int64(20*day)))
+		rate, at := units.Bytes(1000<<random.IntN(12)), 2*day+units.Millis(random.Int64N(int64(20*day)))
 		configs := []string{
 			"retention.ms=" + pick("6h", "1d", "7d", "14d"), "retention.bytes=" + pick("-1", "-1", "10GiB"),
 			"segment.bytes=" + pick("100MiB", "1GiB"), "segment.ms=" + pick("3h", "12h"),
 		}
-		var in calc.Input
+		var in core.Input
 		for _, setting := range append(configs, fmt.Sprintf("produce=%dB/s", rate), fmt.Sprint("horizon=", int64(at+10*day))) {
 			key, value, _ := strings.Cut(setting, "=")
 			require.NoError(t, in.Set(key, value))
 		}
-		scenario, err := calc.NewScenario(in)
+		scenario, err := core.NewScenario(in)
 		require.NoError(t, err)
-		s := calc.NewSimulation(scenario.Plan()).Played(at)
-		size, peak := s.Usage().Log, calc.Bytes(0)
+		s := sim.NewSimulation(scenario.Plan()).Played(at)
+		size, peak := s.Usage().Log, units.Bytes(0)
 		for _, ok := s.Next(); ok; _, ok = s.Next() {
 			s.Step()
 			peak = max(peak, s.Usage().Allocated)
 		}
 
-		age := calc.Millis(size * 1000 / rate)
+		age := units.Millis(size * 1000 / rate)
 		c := newCluster(1, 1, 100*TiB).add(topic{name: "t", rate: rate, age: age, config: strings.Join(configs, " "), history: true})
 		r, about := c.scan(t, "horizon=10d"), fmt.Sprint(configs, rate, at)
 		assert.GreaterOrEqual(t, *r.LogDirs[0].Peak, peak-peak/50, about)
@@ -171,7 +173,7 @@ func TestListingMuchOlderThanTheSnapshot(t *testing.T) {
 func TestDirectoriesShareTheirVolume(t *testing.T) {
 	c := newCluster(1, 2, 0).add(topic{name: "t", partitions: 2, rate: 1e6, age: day, young: true, history: true})
 	for i := range 2 {
-		c.Brokers[0].LogDirs[i].Total, c.Brokers[0].LogDirs[i].Usable = new(calc.Bytes(10*86_400e6)), new(calc.Bytes(8*86_400e6))
+		c.Brokers[0].LogDirs[i].Total, c.Brokers[0].LogDirs[i].Usable = new(units.Bytes(10*86_400e6)), new(units.Bytes(8*86_400e6))
 	}
 	for _, d := range c.scan(t).LogDirs {
 		assert.InEpsilon(t, int64(4*day)*100/101, int64(*d.FullIn.Earliest), 0.01)
@@ -226,7 +228,7 @@ func TestUnknownIsNeverSafe(t *testing.T) {
 		"no capacity": read(t, recorded+"*"), "no throughput": read(t, recorded+"log-dirs.txt"), "a listing alone": read(t,
 			recorded+"ls-2.txt"),
 	} {
-		r := ask(t, answer.Scan{Free: calc.MiB}, files)
+		r := ask(t, answer.Scan{Free: units.MiB}, files)
 		for _, d := range r.LogDirs {
 			assert.Equal(t, scan.Unknown, d.Verdict, name)
 		}
@@ -239,8 +241,8 @@ func TestLargeClustersLoseLittleAccuracy(t *testing.T) {
 	whole := newCluster(1, 1, 1000*TiB)
 	var apart int64
 	for i := range 40 {
-		next := topic{name: fmt.Sprint("t", i), partitions: 20, rate: calc.Bytes(90_000 + 700*i),
-			age: 3*day + calc.Millis(i)*calc.Minute, config: "retention.ms=" + []string{"3d", "9d"}[i%2]}
+		next := topic{name: fmt.Sprint("t", i), partitions: 20, rate: units.Bytes(90_000 + 700*i),
+			age: 3*day + units.Millis(i)*units.Minute, config: "retention.ms=" + []string{"3d", "9d"}[i%2]}
 		whole.add(next)
 		apart += int64(*newCluster(1, 1, 1000*TiB).add(next).scan(t).LogDirs[0].Peak)
 	}
@@ -252,7 +254,7 @@ func TestSeries(t *testing.T) {
 	s := d.Series
 	today := slices.Index(s.Times, 0)
 	assert.True(t, slices.IsSorted(s.Times))
-	assert.Equal(t, []calc.Millis{-7 * day, 30 * day}, []calc.Millis{s.Times[0], s.Times[len(s.Times)-1]})
+	assert.Equal(t, []units.Millis{-7 * day, 30 * day}, []units.Millis{s.Times[0], s.Times[len(s.Times)-1]})
 	assert.Equal(t, *d.VolumeUsed, s.High[today])
 	for k, share := range d.Shares {
 		assert.Equal(t, share.Bytes, s.Layers[k][today], share.Topic)
@@ -296,7 +298,7 @@ func TestConfigFromBeforeAnUpgrade(t *testing.T) {
 
 // Nearly every cluster has a compacted or tiered topic that receives nothing during a scan.
 func TestSlowTopicsLeaveNoForecastOpen(t *testing.T) {
-	silent := func(size calc.Bytes, lookups int, localStart *calc.Offset) func(*snapshot.Partition) {
+	silent := func(size units.Bytes, lookups int, localStart *units.Offset) func(*snapshot.Partition) {
 		return func(p *snapshot.Partition) {
 			compactedTo(size)(p)
 			for i := range p.Readings {
@@ -310,11 +312,11 @@ func TestSlowTopicsLeaveNoForecastOpen(t *testing.T) {
 		topic
 		want scan.Verdict
 	}{
-		"compacted":                   {topic{config: compacted, edit: silent(calc.MiB, 1, nil)}, scan.Fits},
+		"compacted":                   {topic{config: compacted, edit: silent(units.MiB, 1, nil)}, scan.Fits},
 		"compacted, no first record":  {topic{config: compacted, edit: silent(GiB, 0, nil)}, scan.Fits},
-		"tiered":                      {topic{config: tiered, edit: silent(GiB, 0, new(calc.Offset(5000)))}, scan.Fits},
-		"tiered, small and all local": {topic{config: tiered, edit: silent(calc.MiB, 0, new(calc.Offset(0)))}, scan.Fits},
-		"tiered, large and all local": {topic{config: tiered, edit: silent(GiB, 0, new(calc.Offset(0)))}, scan.Unknown},
+		"tiered":                      {topic{config: tiered, edit: silent(GiB, 0, new(units.Offset(5000)))}, scan.Fits},
+		"tiered, small and all local": {topic{config: tiered, edit: silent(units.MiB, 0, new(units.Offset(0)))}, scan.Fits},
+		"tiered, large and all local": {topic{config: tiered, edit: silent(GiB, 0, new(units.Offset(0)))}, scan.Unknown},
 	} {
 		c.name, c.rate, c.age, c.young = "t", 1000, 100*day, true
 		assert.Equal(t, c.want, newCluster(1, 1, 100*GiB).add(c.topic).scan(t).LogDirs[0].Verdict, name)

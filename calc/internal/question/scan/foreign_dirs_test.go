@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // A listing of a host can have the log directory of another broker, which still runs.
@@ -42,8 +42,8 @@ func TestNoStepChangesTheLogDirOfARunningBroker(t *testing.T) {
 	c.Topics = append(c.Topics, newCluster(2, 1, TiB).add(topic{name: "events", rate: 1e3, age: day, edit: func(p *snapshot.Partition) {
 		p.Replicas, p.Leader, p.ISR, p.Logs[0].Broker = []int32{2}, new(int32(2)), []int32{2}, 2
 	}}).Topics...)
-	for capacity, listing := range map[calc.Bytes]inventory.Source{100e9: twoVolumes(), 12e9 + 4096: sharedVolume("events-0")} {
-		c.Brokers[1].LogDirs[0] = snapshot.LogDir{Path: "/data/b", Total: &capacity, Usable: new(calc.Bytes(1e9))}
+	for capacity, listing := range map[units.Bytes]inventory.Source{100e9: twoVolumes(), 12e9 + 4096: sharedVolume("events-0")} {
+		c.Brokers[1].LogDirs[0] = snapshot.LogDir{Path: "/data/b", Total: &capacity, Usable: new(units.Bytes(1e9))}
 		r := ask(t, answer.Scan{Free: 1e9, On: "1:/data/a"}, []inventory.Source{c.file(), listing})
 		assert.NotContains(t, commandsOf(r), "/data/b")
 		assert.NotContains(t, kinds(r), "move-other-files")
@@ -56,7 +56,7 @@ func TestNoStepRemovesTheLeadersCopy(t *testing.T) {
 	t.Parallel()
 	c, _ := failedCluster(2, 1, "")
 	c.capacity = 0
-	c.Brokers[1].LogDirs[0].Total, c.Brokers[1].LogDirs[0].Usable = new(calc.Bytes(18e9+4096)), new(calc.Bytes(4096))
+	c.Brokers[1].LogDirs[0].Total, c.Brokers[1].LogDirs[0].Usable = new(units.Bytes(18e9+4096)), new(units.Bytes(4096))
 	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+"\n"+listed("/data/b", "orders-0", 9, 0)+
 		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 18000004096 18000000000 4096 100% /data\n")
 	assert.NotContains(t, commandsOf(askToFree(t, 1e9, c, listing)), "/data/a/orders-0")
@@ -73,7 +73,7 @@ func TestNoStepTakesALogDirWithoutACapacityForTheFailedBrokers(t *testing.T) {
 	t.Parallel()
 	c, _ := failedCluster(2, 1, needsBoth)
 	c.capacity = 0
-	c.Brokers[1].LogDirs[0] = snapshot.LogDir{Path: "/data/b", Total: new(calc.Bytes(100e9)), Usable: new(calc.Bytes(1e9))}
+	c.Brokers[1].LogDirs[0] = snapshot.LogDir{Path: "/data/b", Total: new(units.Bytes(100e9)), Usable: new(units.Bytes(1e9))}
 	listing := pastedText("broker-1.txt", listed("/data/b", "events-0", 3, 0)+"\n"+listed("/data/a", "orders-0", 9, 9e9+4096))
 	r := ask(t, answer.Scan{Free: 1e9, On: "1:/data/a"}, []inventory.Source{c.file(), listing})
 	assert.NotContains(t, commandsOf(r), "/data/b/")
@@ -98,7 +98,7 @@ func TestAPartitionThatIsListedTwiceMayBeAnotherBrokers(t *testing.T) {
 // The broker of /data/b has failed two days ago, and that of /data/a still writes its own replica of orders-0.
 func TestAnOldCopyMayBeThatOfTheFailedBroker(t *testing.T) {
 	t.Parallel()
-	date := func(at calc.Millis) string { return time.UnixMilli(int64(at)).UTC().Format(time.DateOnly) }
+	date := func(at units.Millis) string { return time.UnixMilli(int64(at)).UTC().Format(time.DateOnly) }
 	old := strings.NewReplacer(date(now), date(now-2*day), date(now-day), date(now-3*day)).Replace(listed("/data/b", "orders-0", 9, 0))
 	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+"\n"+old+
 		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 18000004096 18000000000 4096 100% /data\n")

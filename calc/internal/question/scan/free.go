@@ -8,19 +8,19 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // maxOptions is the number of options that delete records which have not expired.
 const maxOptions = 3
 
 // WithFree returns a copy of a result of [Forecast] with the ways to free a size. on names the log directory as
-// BROKER:PATH, BROKER or PATH; the default is one that has failed, or else the fullest. The error is a [*calc.FieldError] or
+// BROKER:PATH, BROKER or PATH; the default is one that has failed, or else the fullest. The error is a [*units.FieldError] or
 // [ErrStopped].
-func (r *Result) WithFree(size calc.Bytes, on string, progress Progress) (*Result, error) {
+func (r *Result) WithFree(size units.Bytes, on string, progress Progress) (*Result, error) {
 	d, err := r.target(on)
 	if err != nil {
 		return nil, err
@@ -146,14 +146,14 @@ func (r *Result) target(on string) (*LogDir, error) {
 	}
 	switch {
 	case names == nil:
-		return nil, &calc.FieldError{Key: "--free", Problem: "the input shows no log directory that is online",
+		return nil, &units.FieldError{Key: "--free", Problem: "the input shows no log directory that is online",
 			Hint: "add a listing of the broker's log directories"}
 	case fullest == nil && r.Failure != nil && len(r.Failure.Stopped)+len(r.Failure.Offline) > 0: // the name may mean one of those
-		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
+		return nil, &units.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
 			Hint: "for a stopped broker or an offline directory, add the output of collect.sh, which partsize scan --script prints"}
 	case fullest == nil:
 		slices.Sort(names)
-		return nil, &calc.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
+		return nil, &units.FieldError{Key: "--on", Value: on, Problem: "no such log directory is online",
 			Hint: "the log directories are " + firstOf(names, 6)}
 	}
 	return fullest, nil
@@ -194,13 +194,13 @@ func (d *logDir) withReplicasOf(dirs []*logDir) *logDir {
 type planner struct {
 	*forecaster
 	dir    *logDir // with the replicas of the broker's other log directories on its volume, which make room too
-	need   calc.Bytes
+	need   units.Bytes
 	down   bool   // see [model.isDown]
 	blamed *topic // the cause on the volume, or nil
 	notes  []string
 
-	leastToMove calc.Bytes // see [planner.leastWorthMoving]
-	foreign     []place    // as in [plan]
+	leastToMove units.Bytes // see [planner.leastWorthMoving]
+	foreign     []place     // as in [plan]
 
 	progress Progress
 	steps    int
@@ -275,7 +275,7 @@ func (p *planner) options(moves []Option) []Option {
 // noteLossless says so if only a loss frees enough, although the options without one, which are then hidden, add up to the size. They may
 // count the same records, so that is not certain.
 func (p *planner) noteLossless(all []Option) {
-	total, least := calc.Bytes(0), p.need
+	total, least := units.Bytes(0), p.need
 	for _, o := range all {
 		if o.Kind != KindRetention && o.Enough {
 			return
@@ -291,7 +291,7 @@ func (p *planner) noteLossless(all []Option) {
 }
 
 // finish sets what an option frees. forecast returns the usage of the target's volume afterwards; see [Option.forecast].
-func (p *planner) finish(o *Option, freed calc.Bytes, forecast func() usage) {
+func (p *planner) finish(o *Option, freed units.Bytes, forecast func() usage) {
 	o.Freed = p.units.Down(freed)
 	o.Enough = freed >= p.need
 	if o.Enough {
@@ -332,8 +332,8 @@ func (o *Option) forecast() {
 
 // roundTime rounds a time down to the largest unit of which it has at least five, which takes less than a fifth from it. For
 // example, 5.5 days become 5 days, and 4.5 days stay 108 h.
-func roundTime(t calc.Millis) calc.Millis {
-	for _, unit := range []calc.Millis{calc.Day, calc.Hour, calc.Minute, calc.Second} {
+func roundTime(t units.Millis) units.Millis {
+	for _, unit := range []units.Millis{units.Day, units.Hour, units.Minute, units.Second} {
 		if t >= 5*unit || t >= unit && t%unit == 0 {
 			return t / unit * unit
 		}
@@ -376,7 +376,7 @@ func (r *Result) outcome(o *Option) string {
 // Amount suggests the size to free in a log directory, or returns 0 for an unknown name. In one that is down, it is what a start needs,
 // because the last resort deletes segments. Otherwise it is the excess over the usage limit, with a minimum: a tenth of the
 // capacity, or a quarter of the replicas if that is less. Half of that minimum applies above the limit, unless the disk fills up.
-func Amount(r *Result, name string) calc.Bytes {
+func Amount(r *Result, name string) units.Bytes {
 	i := slices.IndexFunc(r.LogDirs, func(d LogDir) bool { return d.Name == name })
 	if i < 0 || r.LogDirs[i].Reserve == nil && r.LogDirs[i].Used == nil { // an offline one that was not measured has neither
 		return 0

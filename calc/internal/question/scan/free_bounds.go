@@ -4,28 +4,28 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file bounds what a lower retention deletes. It uses the offsets, look-ups and segments that were observed, and no
 // average over time. Kafka deletes whole segments from the start of a log, and stops at the first that must stay.
 
 // observedAt returns the time of a partition's look-ups.
-func (m *model) observedAt(p *partition) calc.Millis {
+func (m *model) observedAt(p *partition) units.Millis {
 	return max(m.TakenAt, valueOf(p.last()).At)
 }
 
 // offsets returns the offsets of the local log, or two zeros if they were not read.
-func (p *partition) offsets() (start, end calc.Offset) {
+func (p *partition) offsets() (start, end units.Offset) {
 	last := valueOf(p.last())
 	return max(last.Start, valueOf(p.LocalStart), 0), last.End
 }
 
 // recordSize returns the maximum average size of the newest records, as the fraction size ÷ offsets. Records may have grown or shrunk
 // over time, so it is the larger of their size in the whole log and their size during the scan.
-func (p *partition) recordSize() (size calc.Bytes, offsets calc.Offset) {
+func (p *partition) recordSize() (size units.Bytes, offsets units.Offset) {
 	start, end := p.offsets()
 	first, last := p.Readings[0], p.last()
 	size, offsets = last.Bytes-first.Bytes, last.End-first.End
@@ -37,7 +37,7 @@ func (p *partition) recordSize() (size calc.Bytes, offsets calc.Offset) {
 }
 
 // bytesFrom returns the most that the records from an offset on can use.
-func (p *partition) bytesFrom(offset calc.Offset) calc.Bytes {
+func (p *partition) bytesFrom(offset units.Offset) units.Bytes {
 	size, offsets := p.recordSize()
 	return min(scaled(size, p.last().End-offset, offsets), p.largest.Bytes)
 }
@@ -45,8 +45,8 @@ func (p *partition) bytesFrom(offset calc.Offset) calc.Bytes {
 // peakRate returns the highest throughput that was observed: during the scan, or between two look-ups.
 func (p *partition) peakRate() estimate.PerDay {
 	rate := p.rate.High
-	raise := func(size calc.Bytes, span calc.Millis) {
-		rate = max(rate, scaled(estimate.PerDay(size), calc.Day, span))
+	raise := func(size units.Bytes, span units.Millis) {
+		rate = max(rate, scaled(estimate.PerDay(size), units.Day, span))
 	}
 	if last := p.last(); last != nil && p.largest != nil {
 		if first := p.Readings[0]; first.Bytes != snapshot.None && last.At > first.At {
@@ -54,7 +54,7 @@ func (p *partition) peakRate() estimate.PerDay {
 		}
 		// The first look-up asks for the first record, so its time starts no period. Periods under a minute are left out too.
 		for i := 2; i < len(p.Lookups); i++ {
-			if a, b := p.Lookups[i-1], p.Lookups[i]; a.Offset != snapshot.None && b.Offset != snapshot.None && b.Time-a.Time >= calc.Minute {
+			if a, b := p.Lookups[i-1], p.Lookups[i]; a.Offset != snapshot.None && b.Offset != snapshot.None && b.Time-a.Time >= units.Minute {
 				size, offsets := p.recordSize()
 				raise(scaled(size, b.Offset-a.Offset, offsets), b.Time-a.Time)
 			}
@@ -65,7 +65,7 @@ func (p *partition) peakRate() estimate.PerDay {
 
 // found returns the offset before which all records are older than a look-up's time, or [snapshot.None]. A look-up without a result
 // gives the log end only if the largest timestamp confirms it.
-func (p *partition) found(l snapshot.Lookup) calc.Offset {
+func (p *partition) found(l snapshot.Lookup) units.Offset {
 	if _, end := p.offsets(); l.Offset != snapshot.None {
 		return min(l.Offset, end)
 	} else if p.Newest != nil && p.Newest.Timestamp < l.Time {
@@ -75,7 +75,7 @@ func (p *partition) found(l snapshot.Lookup) calc.Offset {
 }
 
 // olderUpTo returns an offset before which all records are older than a time.
-func (p *partition) olderUpTo(at calc.Millis) calc.Offset {
+func (p *partition) olderUpTo(at units.Millis) units.Offset {
 	offset, end := p.offsets()
 	if p.Newest != nil && p.Newest.Timestamp != snapshot.None && p.Newest.Timestamp < at {
 		return end
@@ -89,7 +89,7 @@ func (p *partition) olderUpTo(at calc.Millis) calc.Offset {
 }
 
 // keptByTime returns the most of today's log that a retention check keeps, if it deletes the records before a time.
-func (p *partition) keptByTime(r *replica, cutoff calc.Millis) calc.Bytes {
+func (p *partition) keptByTime(r *replica, cutoff units.Millis) units.Bytes {
 	log, offset := &p.topic.today.log, p.olderUpTo(cutoff)
 	// A listing shows the segment that contains the offset, which stays whole. Without one, up to a segment stays before the offset.
 	if i := slices.IndexFunc(r.Segments, func(s snapshot.Segment) bool { return s.Base > offset }); i > 0 {
@@ -106,7 +106,7 @@ func (p *partition) keptByTime(r *replica, cutoff calc.Millis) calc.Bytes {
 }
 
 // firstKeptByTime returns the first offset that is known to survive the deletion of the records before a time.
-func (p *partition) firstKeptByTime(cutoff calc.Millis) calc.Offset {
+func (p *partition) firstKeptByTime(cutoff units.Millis) units.Offset {
 	_, offset := p.offsets()
 	for _, l := range p.Lookups {
 		if l.Offset != snapshot.None && l.Timestamp >= cutoff {
@@ -118,7 +118,7 @@ func (p *partition) firstKeptByTime(cutoff calc.Millis) calc.Offset {
 
 // trimmed returns how many of a listed log's segments a size limit deletes, and the size of the others. Kafka deletes a segment only
 // if the rest is still at least the limit. The active segment is left out.
-func trimmed(log *snapshot.Log, limit calc.Bytes) (count int, kept calc.Bytes) {
+func trimmed(log *snapshot.Log, limit units.Bytes) (count int, kept units.Bytes) {
 	for kept = log.Bytes; count < len(log.Segments)-1 && kept-log.Segments[count].Bytes >= limit; count++ {
 		kept -= log.Segments[count].Bytes
 	}
@@ -126,7 +126,7 @@ func trimmed(log *snapshot.Log, limit calc.Bytes) (count int, kept calc.Bytes) {
 }
 
 // keptBySize returns the most of today's log that a size limit keeps. A segment of a tiered log stays until it is uploaded.
-func (p *partition) keptBySize(r *replica, limit calc.Bytes) calc.Bytes {
+func (p *partition) keptBySize(r *replica, limit units.Bytes) units.Bytes {
 	log := &p.topic.today.log
 	kept := sum(limit, log.SegmentBytes)
 	if len(r.Segments) > 0 {
@@ -146,10 +146,10 @@ func (p *partition) keptBySize(r *replica, limit calc.Bytes) calc.Bytes {
 
 // lostBySize returns the first offset that is known to survive a size limit, and the least age of the deleted records.
 // dated is false if nothing shows that age.
-func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, age calc.Millis, dated bool) {
+func (m *model) lostBySize(p *partition, limit units.Bytes) (first units.Offset, age units.Millis, dated bool) {
 	start, end := p.offsets()
 	if p.largest.Bytes <= limit { // nothing is deleted
-		return start, calc.Never, true
+		return start, units.Never, true
 	}
 	first = math.MaxInt64 // without offsets, no record is known to survive
 	age = -1              // each piece of evidence below is a lower bound, so the largest holds
@@ -166,7 +166,7 @@ func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, a
 		// No record is newer than the largest timestamp: if that is 3 h old, so is every deleted record. Within the last minute, the
 		// partition counts as being written, and its timestamp dates nothing.
 		if p.hasNewest() {
-			if silence := m.observedAt(p) - p.Newest.Timestamp; silence > calc.Minute {
+			if silence := m.observedAt(p) - p.Newest.Timestamp; silence > units.Minute {
 				age = max(age, silence)
 			}
 		}
@@ -183,7 +183,7 @@ func (m *model) lostBySize(p *partition, limit calc.Bytes) (first calc.Offset, a
 }
 
 // unexpired returns the most that the records within a retention time can use, and the segment before them.
-func (m *model) unexpired(p *partition, retention calc.Millis) calc.Bytes {
+func (m *model) unexpired(p *partition, retention units.Millis) units.Bytes {
 	size := p.largest.Bytes
 	if p.last() != nil {
 		size = p.bytesFrom(p.olderUpTo(m.observedAt(p) - retention))
@@ -200,9 +200,9 @@ func (m *model) unexpired(p *partition, retention calc.Millis) calc.Bytes {
 
 // firstUnexpired returns an offset from which no record expires within some time. It does without the look-ups, which a
 // future timestamp makes useless.
-func (p *partition) firstUnexpired(within calc.Millis) calc.Offset {
+func (p *partition) firstUnexpired(within units.Millis) units.Offset {
 	retention, _ := p.topic.today.localTime()
-	first := calc.Offset(math.MaxInt64)
+	first := units.Offset(math.MaxInt64)
 	if p.last() != nil {
 		first = p.Readings[0].End // later records were written during the scan
 	}

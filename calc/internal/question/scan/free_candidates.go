@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file decides which topics may lose records to free space.
@@ -40,7 +40,7 @@ func (p *planner) candidates() []*topic {
 
 // shrinkable returns the topics of the target directory that may lose records, largest first, and notes why others are left out.
 func (p *planner) shrinkable() (topics []*topic) {
-	sizes, excluded := map[*topic]calc.Bytes{}, map[string][]string{}
+	sizes, excluded := map[*topic]units.Bytes{}, map[string][]string{}
 	for _, r := range p.dir.replicas {
 		if t := r.partition.topic; !t.holdsState() && r.canShrink() {
 			sizes[t] += r.Bytes
@@ -119,7 +119,7 @@ func (t *topic) any(condition func(*partition) bool) bool {
 }
 
 // most returns the largest size of any partition that has a replica.
-func (t *topic) most(size func(*partition) calc.Bytes) (most calc.Bytes) {
+func (t *topic) most(size func(*partition) units.Bytes) (most units.Bytes) {
 	for i := range t.partitions {
 		if p := &t.partitions[i]; p.largest != nil {
 			most = max(most, size(p))

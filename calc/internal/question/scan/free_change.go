@@ -5,9 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file builds the change of one topic, with what it frees at least and loses at most.
@@ -25,39 +26,39 @@ type change struct {
 	kind   string
 	key    string
 	value  int64
-	freed  calc.Bytes // in the target directory, at least
-	within calc.Millis
+	freed  units.Bytes // in the target directory, at least
+	within units.Millis
 
-	lost      int64                      // thousandths of the topic, at most
-	history   calc.Millis                // the period that the topic retains today; 0 if unknown
-	safe      calc.Millis                // no younger record is deleted
-	unbounded bool                       // nothing shows the age of the deleted records
-	firstKept map[*partition]calc.Offset // no record from there on is deleted
+	lost      int64                       // thousandths of the topic, at most
+	history   units.Millis                // the period that the topic retains today; 0 if unknown
+	safe      units.Millis                // no younger record is deleted
+	unbounded bool                        // nothing shows the age of the deleted records
+	firstKept map[*partition]units.Offset // no record from there on is deleted
 
 	// A deletion by offset has these instead of a key and a value.
 	starts    []advice.LogStart
-	freedOn   map[*snapshot.Log]calc.Bytes // for each replica in the target directory
-	lastWrite calc.Millis                  // of any deleted record; 0 if it is unknown
+	freedOn   map[*snapshot.Log]units.Bytes // for each replica in the target directory
+	lastWrite units.Millis                  // of any deleted record; 0 if it is unknown
 }
 
 func (c *change) isByOffset() bool { return c.starts != nil }
 
-func (c *change) setting() calc.Pair {
-	return calc.Pair{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
+func (c *change) setting() core.Pair {
+	return core.Pair{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
 }
 
 // whatIf returns the setting of Partsize that has the effect of a config change.
-func (c *change) whatIf() calc.Pair {
+func (c *change) whatIf() core.Pair {
 	key := c.topic.Name + ":" + c.key
 	if strings.HasSuffix(c.key, ".ms") {
-		return calc.Pair{Key: key, Value: calc.Millis(c.value).Text()}
+		return core.Pair{Key: key, Value: units.Millis(c.value).Text()}
 	}
-	return calc.Pair{Key: key, Value: calc.Bytes(c.value).ShortText()}
+	return core.Pair{Key: key, Value: units.Bytes(c.value).ShortText()}
 }
 
-func (c *change) lostHistory() calc.Millis { return max(c.history-c.safe, 0) }
+func (c *change) lostHistory() units.Millis { return max(c.history-c.safe, 0) }
 
-func freedBy(changes []change) (total calc.Bytes) {
+func freedBy(changes []change) (total units.Bytes) {
 	for _, c := range changes {
 		total += c.freed
 	}
@@ -78,10 +79,10 @@ func lossOf(changes []change) (most int64) {
 
 // newChange returns a change of a topic that has no key yet.
 func (t *topic) newChange(kind string) change {
-	c := change{topic: t, kind: kind, within: t.today.deletionTime(), firstKept: map[*partition]calc.Offset{}}
+	c := change{topic: t, kind: kind, within: t.today.deletionTime(), firstKept: map[*partition]units.Offset{}}
 	retention, limited := t.today.localTime()
 	// The history is the age of the oldest record when the change takes effect. Records beyond today's retention do not count.
-	if t.estimate.Oldest != nil && t.estimate.Oldest.High != calc.Never {
+	if t.estimate.Oldest != nil && t.estimate.Oldest.High != units.Never {
 		c.history = sum(t.estimate.Oldest.High, c.within)
 	}
 	if limited && (c.history == 0 || retention < c.history) {
@@ -109,7 +110,7 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 		c.kind = KindLocal
 		c.key = "local.retention.bytes"
 	}
-	largest := t.most(func(p *partition) calc.Bytes { return p.largest.Bytes })
+	largest := t.most(func(p *partition) units.Bytes { return p.largest.Bytes })
 	if _, limit := t.today.log.LocalRetention(); limit >= 0 {
 		largest = min(largest, limit) // a log exceeds its limit by up to a segment, and the new limit must be lower
 	}
@@ -149,7 +150,7 @@ func (p *planner) removeExpired(t *topic) change {
 		// would not help. The rolled segment expires a retention time later, and a tenth of that is the margin.
 		c.key = "segment.ms"
 		c.safe = retention
-		c.within = sum(c.within, retention, max(retention/10, 10*calc.Second))
+		c.within = sum(c.within, retention, max(retention/10, 10*units.Second))
 		c.value = int64(t.fasterRoll())
 		p.bound(&c)
 	}
@@ -160,13 +161,13 @@ func (p *planner) removeExpired(t *topic) change {
 // Kafka deletes, less what the topic receives meanwhile at the highest throughput that was observed.
 func (p *planner) bound(c *change) {
 	t := c.topic
-	limit := calc.Bytes(c.value)
+	limit := units.Bytes(c.value)
 	bySize := strings.HasSuffix(c.key, ".bytes")
 	var lost, all int64 // bytes for a size limit, and records for a time limit
 	// A config applies to every partition, including those that the input does not show. A PartitionCount of 0 means that it is unknown.
 	c.unbounded = t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount)
 	if bySize { // the loop lowers it to the age of the youngest deleted record; for a time limit, the caller has set it
-		c.safe = calc.Never
+		c.safe = units.Never
 	}
 	for i := range t.partitions {
 		part := &t.partitions[i]
@@ -197,7 +198,7 @@ func (p *planner) bound(c *change) {
 			all = sum(all, int64(max(end-start, 0)))
 		}
 		for k := range part.replicas {
-			r, kept := &part.replicas[k], calc.Bytes(0)
+			r, kept := &part.replicas[k], units.Bytes(0)
 			switch { // the loss is that of all partitions, but only the replicas on the target's volume free space there
 			case p.dir == nil || !p.dir.sharesRoom(r.dir) || !r.canShrink():
 				continue
@@ -206,7 +207,7 @@ func (p *planner) bound(c *change) {
 			case c.key == "retention.ms":
 				kept = part.keptByTime(r, p.observedAt(part)-c.safe) // at worst, the check runs at once
 			default:
-				kept = written(part.peakRate(), calc.Millis(c.value)) // one segment of the new segment.ms
+				kept = written(part.peakRate(), units.Millis(c.value)) // one segment of the new segment.ms
 			}
 			const bytesPerIndexByte = 200 // by default, the indexes have 8 + 12 bytes per 4,096 bytes of records
 			kept = min(kept, r.Bytes)

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file deletes the expired records of a topic whose retention is blocked. It does so by offset: a size limit would also delete
@@ -22,11 +22,11 @@ type expiry struct {
 }
 
 // firstKept returns the offset of the first record that stays.
-func (e expiry) firstKept() calc.Offset { return e.Segments[e.count].Base }
+func (e expiry) firstKept() units.Offset { return e.Segments[e.count].Base }
 
 // listedAt returns a time that is not after the listing of a replica. ListedAt is the latest date of any file, which a wrong clock can
 // have put into the future.
-func (m *model) listedAt(r *replica) calc.Millis {
+func (m *model) listedAt(r *replica) units.Millis {
 	at := r.ListedAt
 	if file := m.fileOf(r.dir.Broker); file != nil && file.TakenAt > 0 {
 		at = min(at, file.TakenAt)
@@ -35,13 +35,13 @@ func (m *model) listedAt(r *replica) calc.Millis {
 		at = min(at, last.At)
 	}
 	if r.dir.Broker.UTCOffset == nil { // local dates can lack their seconds, and jump by an hour
-		at -= calc.Hour + calc.Minute
+		at -= units.Hour + units.Minute
 	}
 	return at
 }
 
 // expiryOf returns the segments of a replica before the first that was last written within a retention time. The active one stays.
-func (m *model) expiryOf(r *replica, retention calc.Millis) expiry {
+func (m *model) expiryOf(r *replica, retention units.Millis) expiry {
 	e, cutoff := expiry{replica: r}, m.listedAt(r)-retention
 	for e.count < len(r.Segments)-1 && r.Segments[e.count].Modified > 0 && r.Segments[e.count].Modified < cutoff {
 		e.count++
@@ -55,7 +55,7 @@ func (m *model) expiryOf(r *replica, retention calc.Millis) expiry {
 
 // expiryIn returns the expired segments of a partition. If its replicas differ, those with the lowest offset count. A replica without any
 // shows nothing, because a new copy has new dates.
-func (m *model) expiryIn(p *partition, retention calc.Millis) (lowest expiry, found bool) {
+func (m *model) expiryIn(p *partition, retention units.Millis) (lowest expiry, found bool) {
 	for i := range p.replicas {
 		r := &p.replicas[i]
 		if r.orphan || r.Future || p.catchesUp(r) { // the leader may have other records at its offsets
@@ -73,7 +73,7 @@ func (m *model) expiryIn(p *partition, retention calc.Millis) (lowest expiry, fo
 }
 
 // freedOn returns the least size that the deletion frees on a replica of the same partition.
-func (e expiry) freedOn(r *replica) calc.Bytes {
+func (e expiry) freedOn(r *replica) units.Bytes {
 	if len(r.Segments) > 0 {
 		return r.bytesBefore(e.firstKept())
 	}
@@ -84,7 +84,7 @@ func (e expiry) freedOn(r *replica) calc.Bytes {
 }
 
 // bytesBefore returns the size of the listed segments that end before an offset, without those that Kafka has deleted since the listing.
-func (r *replica) bytesBefore(offset calc.Offset) (size calc.Bytes) {
+func (r *replica) bytesBefore(offset units.Offset) (size units.Bytes) {
 	start, _ := r.partition.offsets()
 	for i := 1; i < len(r.Segments) && r.Segments[i].Base <= offset; i++ {
 		if r.Segments[i].Base > start {
@@ -104,7 +104,7 @@ func (p *planner) deleteByOffset(t *topic) change {
 		return c
 	}
 	c.safe = max(retention, planned)
-	c.freedOn = map[*snapshot.Log]calc.Bytes{}
+	c.freedOn = map[*snapshot.Log]units.Bytes{}
 	hasZones := true
 	for i := range t.partitions {
 		part := &t.partitions[i]
@@ -134,7 +134,7 @@ func (p *planner) deleteByOffset(t *topic) change {
 }
 
 // lastWrite returns when any of the oldest segments of a replica was last written, or 0 if its listing has no dates in UTC.
-func (r *replica) lastWrite(count int) (at calc.Millis) {
+func (r *replica) lastWrite(count int) (at units.Millis) {
 	oldest := r.Segments[:count]
 	if r.dir.Broker.UTCOffset == nil || slices.ContainsFunc(oldest, func(s snapshot.Segment) bool { return s.Modified <= 0 }) {
 		return 0
@@ -148,7 +148,7 @@ func (r *replica) lastWrite(count int) (at calc.Millis) {
 // minuteAfter returns the first full minute after a time, such as "28 December, 10:00 UTC". It has a year unless that is the snapshot's.
 //
 //text:no
-func (m *model) minuteAfter(at calc.Millis) string {
+func (m *model) minuteAfter(at units.Millis) string {
 	date := time.UnixMilli(int64(at)).UTC().Truncate(time.Minute).Add(time.Minute)
 	if date.Year() != time.UnixMilli(int64(m.TakenAt)).UTC().Year() {
 		return date.Format("2 January 2006, 15:04 UTC")
@@ -158,13 +158,13 @@ func (m *model) minuteAfter(at calc.Millis) string {
 
 // withoutOldest returns the forecast for a replica after a deletion that frees some of it. Nothing shows whether the records that stay block
 // retention too, so the log either keeps its new size, or grows at most as it would have.
-func (f *forecaster) withoutOldest(r *replica, freed calc.Bytes) usage {
+func (f *forecaster) withoutOldest(r *replica, freed units.Bytes) usage {
 	u := slices.Clone(f.usageOf(r, &r.partition.topic.planned))
 	rate := r.partition.rate
 	kept := r.size() - freed
 	for i := range u {
 		// The freed space is lost again once the old forecast deletes the same records, as when the future timestamp has expired.
-		after := func(size calc.Bytes, rate estimate.PerDay) calc.Bytes {
+		after := func(size units.Bytes, rate estimate.PerDay) units.Bytes {
 			return max(size-freed, min(size, sum(kept, written(rate, f.times[i]))))
 		}
 		l := &u[i]

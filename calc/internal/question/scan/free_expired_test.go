@@ -10,11 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // blockedTopic has 6 days of records behind a future timestamp, with a retention of 1 day. Its listed segments have 12 hours each, and
@@ -27,12 +27,12 @@ func blockedTopic() *guarded {
 	log := &g.partition.Logs[0]
 	log.ListedAt = now
 	for i := range 12 {
-		log.Segments = append(log.Segments, snapshot.Segment{Base: baseOf(i), Bytes: log.Bytes / 12, Modified: now - calc.Millis(11-i)*12*hour})
+		log.Segments = append(log.Segments, snapshot.Segment{Base: baseOf(i), Bytes: log.Bytes / 12, Modified: now - units.Millis(11-i)*12*hour})
 	}
 	return g
 }
 
-func baseOf(segment int) calc.Offset { return 1_000_000 + calc.Offset(segment)*4_320_000 }
+func baseOf(segment int) units.Offset { return 1_000_000 + units.Offset(segment)*4_320_000 }
 
 var offsetFile = regexp.MustCompile(`'(\{.*\})' > expired-records\.json`)
 
@@ -46,7 +46,7 @@ func logStartsOf(t *testing.T, command string) []advice.LogStart {
 }
 
 // firstKept returns the offset up to which --free deletes expired records, or 0.
-func (g *guarded) firstKept(t *testing.T, settings ...string) calc.Offset {
+func (g *guarded) firstKept(t *testing.T, settings ...string) units.Offset {
 	for _, o := range g.ask(t, GiB, settings...).Free {
 		if o.Kind == scan.KindExpired {
 			return logStartsOf(t, o.Commands[0])[0].Offset
@@ -96,7 +96,7 @@ func TestTheOffsetKeepsEveryUnexpiredRecord(t *testing.T) {
 			g.partition.Replicas, g.partition.ISR = []int32{1, 2}, []int32{1, 2}
 		}
 	}
-	dated := func(at calc.Millis) func([]snapshot.Segment) {
+	dated := func(at units.Millis) func([]snapshot.Segment) {
 		return func(segments []snapshot.Segment) {
 			for i := range segments {
 				segments[i].Modified = at
@@ -105,7 +105,7 @@ func TestTheOffsetKeepsEveryUnexpiredRecord(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		edit func(*guarded)
-		want calc.Offset
+		want units.Offset
 	}{
 		"an older segment was written again": {func(g *guarded) { g.partition.Logs[0].Segments[4].Modified = now }, baseOf(4)},
 		"a segment has no date":              {func(g *guarded) { g.partition.Logs[0].Segments[4].Modified = snapshot.None }, baseOf(4)},
@@ -158,7 +158,7 @@ func TestHealthyTopicsAreCutOnlyForWhatExpiredRecordsDoNotFree(t *testing.T) {
 // Nothing is written to sensors during the scan, and a future timestamp hides its history.
 func TestABlockedTopicComesFirstWithoutAThroughput(t *testing.T) {
 	t.Parallel()
-	withBlocked := func(rate calc.Bytes, capacity calc.Bytes) *cluster {
+	withBlocked := func(rate units.Bytes, capacity units.Bytes) *cluster {
 		c := newCluster(1, 1, capacity).add(topic{name: "views", rate: 1e5, age: 7 * day, history: true})
 		return c.add(topic{name: "sensors", rate: rate, age: 14 * day, config: "retention.ms=3d", young: true, edit: func(p *snapshot.Partition) {
 			silentFor(0)(p)

@@ -7,19 +7,19 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
-	moveSetup = 30 * calc.Second // is added once to the time of an option
-	maxMoves  = 50               // in one option
-	maxTries  = 200              // replicas for which a destination is searched
+	moveSetup = 30 * units.Second // is added once to the time of an option
+	maxMoves  = 50                // in one option
+	maxTries  = 200               // replicas for which a destination is searched
 	// maxDestinationPercent is how full a move may make its destination.
 	maxDestinationPercent = 90
 )
@@ -62,7 +62,7 @@ func (p *planner) isMovable(r *replica) bool {
 }
 
 // planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
-func (p *planner) planMoves() (moves []move, freed calc.Bytes, destinations map[*volume]usage) {
+func (p *planner) planMoves() (moves []move, freed units.Bytes, destinations map[*volume]usage) {
 	var candidates []*replica // largest first
 	for _, r := range p.dir.replicas {
 		if r.Bytes > 0 && !r.orphan && p.isMovable(r) {
@@ -143,15 +143,15 @@ func (p *planner) whyNoneMoves() string {
 
 // bestFit returns the index of the smallest replica that frees a size, or else of the largest. The replicas must be sorted,
 // the largest first.
-func bestFit(replicas []*replica, size calc.Bytes) int {
+func bestFit(replicas []*replica, size units.Bytes) int {
 	return max(sort.Search(len(replicas), func(i int) bool { return replicas[i].Bytes < size })-1, 0)
 }
 
 // describeDestinations says when the first destination of some moves fills up, if one does within the horizon.
 func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) string {
-	firstFull := func(m move) calc.Millis { return p.firstFull(m.to.volume, planned[m.to.volume]) }
+	firstFull := func(m move) units.Millis { return p.firstFull(m.to.volume, planned[m.to.volume]) }
 	first := slices.MinFunc(moves, func(a, b move) int { return cmp.Compare(firstFull(a), firstFull(b)) })
-	if firstFull(first) == calc.Never {
+	if firstFull(first) == units.Never {
 		return ""
 	}
 	return fmt.Sprintf("%s can then fill up in %s.", first.to.name(), roundedDown(firstFull(first)))
@@ -163,7 +163,7 @@ func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) 
 func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *permit.Ledger) *logDir {
 	source, size := p.dir.volume, r.size()
 	var u usage
-	deadline := calc.Millis(-1)
+	deadline := units.Millis(-1)
 	if p.down { // any volume with room is better, so there is no deadline, and no forecast
 		// The replica also fetches the records that it has missed while it was down.
 		size = sum(size, r.missed())
@@ -178,7 +178,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		}
 		return v.usage
 	}
-	load := func(v *volume) calc.Bytes { // in millionths of the capacity, or in bytes if that is unknown
+	load := func(v *volume) units.Bytes { // in millionths of the capacity, or in bytes if that is unknown
 		if now := usageOf(v)[0].high; v.total > 0 {
 			return scaled(sum(v.outside(), now), 1_000_000, v.total)
 		}
@@ -211,7 +211,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 			full := p.firstFull(v, with)
 			// If neither volume ever fills up, both times are Never, and full > deadline alone would reject the move.
 			hasRoom = sum(v.outside(), with[0].high) <= scaled(v.total, maxDestinationPercent, int64(100)) &&
-				(full > deadline || full == calc.Never)
+				(full > deadline || full == units.Never)
 		}
 		// A typed size may not have been bought yet, and no ledger checks a move by hand. The destination needs its own room for the start.
 		if at := (place{d.Broker, d.LogDir}); hasRoom && p.down && d.Broker == p.dir.Broker && at.isMeasured() {
@@ -226,12 +226,12 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 	return nil
 }
 
-// firstFull returns the earliest time at which the measured topics fill a volume, or [calc.Never].
-func (m *model) firstFull(v *volume, u usage) calc.Millis {
+// firstFull returns the earliest time at which the measured topics fill a volume, or [units.Never].
+func (m *model) firstFull(v *volume, u usage) units.Millis {
 	measured := *v
 	measured.unmeasured = nil // with such topics, judge would give no earliest time
 	_, full := m.judge(&measured, u)
-	return *cmp.Or(full.Earliest, new(calc.Never))
+	return *cmp.Or(full.Earliest, new(units.Never))
 }
 
 // mayMove reports whether a replica can get to a log directory. From one that is down, its files move by hand within the
@@ -279,9 +279,9 @@ func (r *replica) assignedAt(broker int32, dir string) advice.Assignment {
 
 // reassign returns the commands for some moves, and for the way back to the log directories that were observed. fullIn is when the
 // disk that they relieve is full, or [throttle.NoForecast].
-func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger, fullIn calc.Millis) (advice.Advice, advice.MoveSteps) {
+func (m *model) reassign(printer advice.Printer, moves []move, ledger *permit.Ledger, fullIn units.Millis) (advice.Advice, advice.MoveSteps) {
 	plan := m.planOf(ledger, fullIn)
-	back := m.planOf(ledger.Back(), calc.Never)
+	back := m.planOf(ledger.Back(), units.Never)
 	for _, mv := range moves {
 		plan.Partitions = append(plan.Partitions, mv.assignedAt(mv.to.Broker.ID, mv.to.Path))
 		back.Partitions = append(back.Partitions, mv.assignedAt(mv.Broker, m.observedPath(mv.replica)))
@@ -358,18 +358,18 @@ func (p *planner) moveOption(moves []move) Option {
 // timeCopies sets the speed of a move, and the time of its copies.
 func (o *Option) timeCopies(ledger *permit.Ledger) {
 	load := ledger.Load()
-	o.speed = cmp.Or(calc.ByteRate(ledger.Precautions().Throttle), load.Unthrottled()) // only a nearly full destination gets a throttle
+	o.speed = cmp.Or(units.ByteRate(ledger.Precautions().Throttle), load.Unthrottled()) // only a nearly full destination gets a throttle
 	o.Within = load.TakesWith(o.speed)
-	if o.needsPause = o.Within == calc.Never; o.needsPause {
+	if o.needsPause = o.Within == units.Never; o.needsPause {
 		o.Within = load.WithoutWrites().TakesWith(o.speed)
 	}
 }
 
 // fullIn returns when the target can be full, or [throttle.NoForecast].
-func (p *planner) fullIn() calc.Millis {
+func (p *planner) fullIn() units.Millis {
 	v := p.dir.volume
 	full := p.firstFull(v, v.usage)
-	if v.total == 0 || full == calc.Never && v.unmeasured != nil {
+	if v.total == 0 || full == units.Never && v.unmeasured != nil {
 		return throttle.NoForecast
 	}
 	return full

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file turns changes into an option: its title, loss, commands and forecast.
@@ -45,7 +45,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			o.LostHistory = max(o.LostHistory, c.lostHistory())
 		}
 		if c.kind != KindLocal { // after a local deletion, consumers still read the records from remote storage
-			o.Unread = append(o.Unread, p.groupsBehind(t, func(p *partition) calc.Offset { return c.firstKept[p] })...)
+			o.Unread = append(o.Unread, p.groupsBehind(t, func(p *partition) units.Offset { return c.firstKept[p] })...)
 		}
 		if c.unbounded {
 			o.Bounded = false
@@ -53,13 +53,13 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 		} else if retention, limited := t.today.localTime(); c.key == "retention.ms" && (!limited || c.history < retention-retention/10) {
 			// The topic is unlimited, or has under nine tenths of its retention, such as 3 of 7 days. So it would still have grown.
 			a.Notes = append(a.Notes, fmt.Sprintf("Topic %s holds less than its retention allows, so the new limit also stops growth.", t.Name))
-		} else if kept := t.keptAtPresentRate(calc.Bytes(c.value)); c.key == "retention.bytes" && kept < c.safe-c.safe/5 {
+		} else if kept := t.keptAtPresentRate(units.Bytes(c.value)); c.key == "retention.bytes" && kept < c.safe-c.safe/5 {
 			// The loss promises "nothing from the last" c.safe for today's records. After a rise of the throughput, the same limit
 			// keeps new records for less time, which is noted from a fifth less on.
 			a.Notes = append(a.Notes, fmt.Sprintf("At the present throughput, the limit keeps only about %s of %s.", roundedDown(kept), t.Name))
 		}
 		if c.key == "segment.ms" {
-			if remote := t.remoteSegmentsWith(calc.Millis(c.value)); remote != "" {
+			if remote := t.remoteSegmentsWith(units.Millis(c.value)); remote != "" {
 				a.Notes = append(a.Notes, remote)
 			}
 		}
@@ -148,11 +148,11 @@ func (p *planner) usageWith(changes []change) usage {
 }
 
 // keptAtPresentRate returns how long a size limit keeps the records of the busiest partition, or Never.
-func (t *topic) keptAtPresentRate(limit calc.Bytes) calc.Millis {
-	kept := calc.Never
+func (t *topic) keptAtPresentRate(limit units.Bytes) units.Millis {
+	kept := units.Never
 	for i := range t.partitions {
-		if daily := written(t.partitions[i].rate.Mean, calc.Day); daily > 0 {
-			kept = min(kept, scaled(calc.Day, limit, daily))
+		if daily := written(t.partitions[i].rate.Mean, units.Day); daily > 0 {
+			kept = min(kept, scaled(units.Day, limit, daily))
 		}
 	}
 	return kept
@@ -174,9 +174,9 @@ func (p *planner) whyUnbounded(t *topic) string {
 
 // describe returns a change and the records that it deletes at most, each as a noun phrase.
 func (p *planner) describe(c *change) (title, loss string) {
-	name, value := c.topic.Name, p.units.Size(calc.Bytes(c.value))
+	name, value := c.topic.Name, p.units.Size(units.Bytes(c.value))
 	if strings.HasSuffix(c.key, ".ms") {
-		value = format.Duration(calc.Millis(c.value))
+		value = format.Duration(units.Millis(c.value))
 	}
 	share := (c.lost + 9) / 10 // from thousandths to percent, rounded up
 	title = fmt.Sprintf("%s of %s to %s", c.key, name, value)

@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the last resort for a log directory that is down: its oldest segments are deleted by hand.
@@ -18,10 +19,10 @@ import (
 type trim struct {
 	*replica
 	count int
-	left  calc.Bytes
+	left  units.Bytes
 }
 
-func (t *trim) next() calc.Bytes { return t.Segments[t.count].Bytes }
+func (t *trim) next() units.Bytes { return t.Segments[t.count].Bytes }
 
 // deleteSegments adds the deletion to a plan, if it frees what the plan lacks.
 func (p *planner) deleteSegments(plan *plan) {
@@ -41,7 +42,7 @@ func (p *planner) deleteSegments(plan *plan) {
 		first := c.Segments[c.count].Base // the first offset that stays
 		cuts = append(cuts, advice.Cut{Topic: advice.Topic{Name: t.Name, Unknown: p.trimObstacle(t)}, Path: c.path(), Before: first})
 		losses = append(losses, p.lossIn(c))
-		groups = append(groups, p.groupsBehind(t, func(part *partition) calc.Offset {
+		groups = append(groups, p.groupsBehind(t, func(part *partition) units.Offset {
 			if part == c.partition {
 				return first
 			}
@@ -73,7 +74,7 @@ func (p *planner) lossIn(t *trim) string {
 }
 
 // tooLittle says that the segments which may be deleted do not free what a plan lacks, and what to do instead.
-func (p *plan) tooLittle(deletable calc.Bytes) string {
+func (p *plan) tooLittle(deletable units.Bytes) string {
 	text := fmt.Sprintf("Another %s is needed, and the segments that may be deleted use only %s.", p.units.Size(p.lacking), p.units.Size(deletable))
 	if deletable == 0 {
 		text = fmt.Sprintf("Another %s is needed, and no segment may be deleted.", p.units.Size(p.lacking))
@@ -87,7 +88,7 @@ func (p *plan) tooLittle(deletable calc.Bytes) string {
 
 // takeOldest takes the oldest segment from the largest replica, until that frees a size. It then puts back the segments that
 // later, larger ones have made unnecessary. Each replica must have a closed segment, and keeps its active one.
-func takeOldest(replicas []*replica, need calc.Bytes) (trims []*trim, freed calc.Bytes) {
+func takeOldest(replicas []*replica, need units.Bytes) (trims []*trim, freed units.Bytes) {
 	for _, r := range replicas {
 		trims = append(trims, &trim{replica: r, left: r.Bytes})
 	}
@@ -148,7 +149,7 @@ func (p *planner) trimObstacle(t *topic) string {
 
 // mayTier reports whether a broker's config, its files or the cluster's topics show tiered storage.
 func (m *model) mayTier(b *snapshot.Broker) bool {
-	isEnabled := strings.EqualFold(m.brokerValue(b, "remote.log.storage.system.enable"), "true") || m.Topic(calc.MetadataTopicName) != nil
+	isEnabled := strings.EqualFold(m.brokerValue(b, "remote.log.storage.system.enable"), "true") || m.Topic(core.MetadataTopicName) != nil
 	return isEnabled || slices.ContainsFunc(b.LogDirs, func(d snapshot.LogDir) bool {
 		return slices.ContainsFunc(d.Other, func(e snapshot.Entry) bool { return e.Name == remoteIndexCache })
 	})

@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -15,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file makes room in a log directory that is down, without losing a record. Kafka deletes nothing there, so its files
@@ -24,7 +24,7 @@ import (
 type plan struct {
 	*model
 	at   place
-	size calc.Bytes // that --free has asked for, or 0
+	size units.Bytes // that --free has asked for, or 0
 
 	foreign []place // see [model.foreignDirs]
 	caution string  // the same
@@ -33,20 +33,20 @@ type plan struct {
 	lossless   []Step // it must be stopped, as for lastResort
 	lastResort []Step
 
-	freed   calc.Bytes
-	gone    []*replica // that the plan moves away or gives up
-	lacking calc.Bytes // after all steps that lose nothing
+	freed   units.Bytes
+	gone    []*replica  // that the plan moves away or gives up
+	lacking units.Bytes // after all steps that lose nothing
 }
 
 // emptyPlan returns a plan that frees nothing, so that the volume must be enlarged.
-func (m *model) emptyPlan(at place, size calc.Bytes) *plan {
+func (m *model) emptyPlan(at place, size units.Bytes) *plan {
 	p := &plan{model: m, at: at, size: size}
 	p.lacking = p.shortfall()
 	return p
 }
 
 // newPlan returns a plan with the files that the broker does not need.
-func (m *model) newPlan(at place, size calc.Bytes) *plan {
+func (m *model) newPlan(at place, size units.Bytes) *plan {
 	p := m.emptyPlan(at, size)
 	p.foreign, p.caution = m.foreignDirs(at.broker)
 	for _, d := range p.ownDirs() {
@@ -68,20 +68,20 @@ func (p *plan) ownDirs() []place {
 }
 
 // target returns the free space to reach, once some replicas are gone.
-func (p *plan) target(gone []*replica) calc.Bytes {
+func (p *plan) target(gone []*replica) units.Bytes {
 	need := p.roomAt(p.at, gone)
 	need.reserve = max(need.reserve, p.size)
 	return p.roomSize(need)
 }
 
 // goal returns the free space to reach if all replicas stay.
-func (p *plan) goal() calc.Bytes { return p.target(nil) }
+func (p *plan) goal() units.Bytes { return p.target(nil) }
 
 // left returns the room that a start needs after the plan.
-func (p *plan) left() calc.Bytes { return p.roomSize(p.roomAt(p.at, p.gone)) }
+func (p *plan) left() units.Bytes { return p.roomSize(p.roomAt(p.at, p.gone)) }
 
 // shortfall returns what is left to free.
-func (p *plan) shortfall() calc.Bytes { return max(p.target(p.gone)-sum(*p.at.Usable, p.freed), 0) }
+func (p *plan) shortfall() units.Bytes { return max(p.target(p.gone)-sum(*p.at.Usable, p.freed), 0) }
 
 // isEnough reports whether the plan reaches its target without a larger volume.
 func (p *plan) isEnough() bool { return p.lacking == 0 || p.lastResort != nil }
@@ -92,7 +92,7 @@ func (p *plan) stops() bool {
 }
 
 // frees counts a size as freed, and returns the sentence that says so.
-func (p *plan) frees(size calc.Bytes) string {
+func (p *plan) frees(size units.Bytes) string {
 	p.freed = sum(p.freed, size)
 	return fmt.Sprintf("This frees %s.", p.units.Size(p.units.Down(size)))
 }
@@ -121,7 +121,7 @@ func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step 
 // removeDeleted removes the segments and the replicas that Kafka has deleted, but whose files are still there. Kafka first
 // renames a segment to *.deleted and a replica to *-delete, and removes them after a delay, which a failed broker does not reach.
 func (p *plan) removeDeleted(at place) {
-	var files, dirs calc.Bytes
+	var files, dirs units.Bytes
 	var names []string
 	for _, r := range p.dirAt(at).replicas {
 		files = sum(files, r.DeletedBytes)
@@ -132,7 +132,7 @@ func (p *plan) removeDeleted(at place) {
 			names = append(names, e.Name)
 		}
 	}
-	if sum(files, dirs) < calc.MiB { // not worth a step
+	if sum(files, dirs) < units.MiB { // not worth a step
 		return
 	}
 	title := "Remove the files that Kafka has already deleted"
@@ -157,7 +157,7 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 			if at.LogDir != p.at.LogDir { // the steps name only the plan's own log directory
 				e.Name = path.Join(at.Path, e.Name)
 			}
-			if e.Bytes >= calc.MiB { // a smaller one is not worth a step
+			if e.Bytes >= units.MiB { // a smaller one is not worth a step
 				entries = append(entries, e)
 			}
 		}
@@ -176,7 +176,7 @@ func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
 }
 
 // unlisted returns the used space of the volume that no listing explains, or 0 if that is little.
-func (p *plan) unlisted() calc.Bytes {
+func (p *plan) unlisted() units.Bytes {
 	rest := valueOf(p.at.Used)
 	for _, d := range p.at.onVolume() {
 		if !d.Listed { // its replicas may use the rest
@@ -213,7 +213,7 @@ func (p *plan) moveOtherFiles() {
 	}
 	step := newStep(StepMoveOtherFiles, "Move other files off the volume", "")
 	if entries != nil {
-		var size calc.Bytes
+		var size units.Bytes
 		for _, e := range entries {
 			size = sum(size, e.Bytes)
 		}
@@ -305,7 +305,7 @@ func (p *planner) byHand(at place) *plan {
 	case hasMore:
 		p.notes = append(p.notes, fmt.Sprintf("Another %s is needed. No segment is deleted, because more replicas can leave than one step lists. "+
 			"Enlarge the volume, or follow the other ways in --details, and then list the files and scan again.", p.units.Size(plan.lacking)))
-	case bytesOf(unchecked) >= calc.MiB: // less is not worth a scan
+	case bytesOf(unchecked) >= units.MiB: // less is not worth a scan
 		p.notes = append(p.notes, p.askForLiveScan(unchecked))
 	default:
 		p.deleteSegments(plan)
@@ -323,7 +323,7 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 	}
 	// The target shrinks by what the replicas that leave have missed, and is then rounded up again, by at most a hundredth. Without a
 	// margin, the last resort would delete a segment for that rest.
-	var margin calc.Bytes
+	var margin units.Bytes
 	if p.roomAt(plan.at, nil).missed > 0 {
 		margin = plan.goal() / 100
 	}
@@ -380,7 +380,7 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 
 func (p *plan) moveLocally(moves []move) {
 	var pairs [][2]string
-	var size calc.Bytes
+	var size units.Bytes
 	for _, m := range moves {
 		pairs = append(pairs, [2]string{m.path(), m.to.Path})
 		size += m.Bytes
@@ -389,7 +389,7 @@ func (p *plan) moveLocally(moves []move) {
 	p.lossless = append(p.lossless, p.onFiles(StepMoveReplicas, title, p.frees(size), advice.MoveReplicas(p.owner(), pairs)))
 }
 
-func bytesOf(replicas []*replica) (size calc.Bytes) {
+func bytesOf(replicas []*replica) (size units.Bytes) {
 	for _, r := range replicas {
 		size += r.Bytes
 	}
@@ -407,8 +407,8 @@ func replicaList(replicas []*replica) string {
 // leastWorthMoving returns the size from which a replica of a log directory that is down frees enough to justify a command. With
 // maxMoves at 50, that is a hundredth of the need. If the log directory has many small replicas, half of their average is enough. If the
 // smaller ones add up to half of the need, every replica counts, because they can save segments from the last resort.
-func (p *planner) leastWorthMoving() calc.Bytes {
-	least := min(p.need/(2*maxMoves), p.dir.Replicas/calc.Bytes(2*max(len(p.dir.replicas), 1)))
+func (p *planner) leastWorthMoving() units.Bytes {
+	least := min(p.need/(2*maxMoves), p.dir.Replicas/units.Bytes(2*max(len(p.dir.replicas), 1)))
 	smaller := slices.DeleteFunc(slices.Clone(p.dir.replicas), func(r *replica) bool { return r.Bytes >= least })
 	if bytesOf(smaller) >= p.need/2 {
 		return 0
@@ -430,7 +430,7 @@ func (m *model) hasOtherCopy(r *replica) bool {
 	// A leader whose high watermark has not reached this replica's active segment has lost records. Only the last batch of that segment, of
 	// up to about 1 MiB, may never have been committed.
 	active := r.Segments[len(r.Segments)-1]
-	return p.last() == nil || p.last().End > active.Base || p.last().End == active.Base && active.Bytes <= calc.MiB
+	return p.last() == nil || p.last().End > active.Base || p.last().End == active.Base && active.Bytes <= units.MiB
 }
 
 // uncheckedCopies returns the replicas that a plan keeps, although a broker that may run has a copy. Only that broker's answer to a scan
@@ -505,7 +505,7 @@ func (m *model) mayDrop(r *replica) bool {
 }
 
 // followersToDrop returns the fewest followers that free a size, or all that may be dropped.
-func (p *planner) followersToDrop(plan *plan, need calc.Bytes) (dropped []*replica) {
+func (p *planner) followersToDrop(plan *plan, need units.Bytes) (dropped []*replica) {
 	var candidates []*replica
 	for _, r := range p.dir.replicas {
 		freesSpace := r.Bytes > 0 && r.Bytes >= p.leastToMove && !slices.Contains(plan.gone, r)

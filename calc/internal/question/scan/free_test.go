@@ -10,11 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func titles(r *scan.Result) (all []string) {
@@ -41,26 +43,26 @@ var addedConfig = regexp.MustCompile(`--add-config (\S+)`)
 func TestOptionFreesWhatItPromises(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 6))
 	for i := range 60 {
-		rate, at := calc.Bytes(50_000<<random.IntN(6)), 2*day+calc.Millis(random.Int64N(int64(10*day)))
-		var in calc.Input
-		simulate := func(until calc.Millis, settings ...string) *calc.Simulation {
+		rate, at := units.Bytes(50_000<<random.IntN(6)), 2*day+units.Millis(random.Int64N(int64(10*day)))
+		var in core.Input
+		simulate := func(until units.Millis, settings ...string) *sim.Simulation {
 			for _, setting := range settings {
 				key, value, _ := strings.Cut(setting, "=")
 				require.NoError(t, in.Set(key, value))
 			}
-			s, err := calc.NewScenario(in)
+			s, err := core.NewScenario(in)
 			require.NoError(t, err)
-			return calc.NewSimulation(s.Plan()).Played(until)
+			return sim.NewSimulation(s.Plan()).Played(until)
 		}
 		size := simulate(at, fmt.Sprintf("produce=%dB/s", rate)).Usage().Log
-		need := size / 100 * calc.Bytes(5+random.IntN(60))
-		r := newCluster(1, 1, 100*TiB).add(topic{name: "t", rate: rate, age: calc.Millis(size * 1000 / rate),
+		need := size / 100 * units.Bytes(5+random.IntN(60))
+		r := newCluster(1, 1, 100*TiB).add(topic{name: "t", rate: rate, age: units.Millis(size * 1000 / rate),
 			history: i%2 == 0}).free(t, need, "")
 		require.Len(t, r.Free, 1)
 		o := r.Free[0]
 		require.True(t, o.Enough, o.Title)
 		step := fmt.Sprintf("steps=%d %s", at, addedConfig.FindStringSubmatch(o.Commands[0])[1])
-		for _, later := range []calc.Millis{0, hour, 7 * hour, 23 * hour} {
+		for _, later := range []units.Millis{0, hour, 7 * hour, 23 * hour} {
 			freed := size - simulate(at+o.Within+later, step).Usage().Allocated
 			assert.GreaterOrEqual(t, freed, o.Freed, "%s after %s", o.Title, later)
 			assert.Less(t, freed, o.Freed+size/10+2*GiB, "%s after %s", o.Title, later)

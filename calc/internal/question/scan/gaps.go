@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has everything that the input lacks and that could make a disk fill up.
@@ -249,7 +249,7 @@ func (m *model) rateAdvice(v *volume) gap.Next {
 // lacksConfigs reports whether the topics of unknown retention have over a twentieth of the data. Others, such as deleted topics,
 // cannot hide the cause of a full disk.
 func (m *model) lacksConfigs() bool {
-	var all, lacking calc.Bytes
+	var all, lacking units.Bytes
 	for _, t := range m.topics {
 		all = sum(all, t.bytes, 1) // the added byte makes topics of unknown size count
 		if !t.planned.limitKnown() || !t.planned.policyKnown {

@@ -1,22 +1,22 @@
 package scan
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file applies disk.growth, which the user has observed for each disk.
 
-// timeToGrow returns the time in which disk.growth uses some free space, or [calc.Never] if it is not set.
-func (m *model) timeToGrow(free calc.Bytes) calc.Millis {
+// timeToGrow returns the time in which disk.growth uses some free space, or [units.Never] if it is not set.
+func (m *model) timeToGrow(free units.Bytes) units.Millis {
 	if m.growth == 0 {
-		return calc.Never
+		return units.Never
 	}
-	return scaled(calc.Day, free, m.growth)
+	return scaled(units.Day, free, m.growth)
 }
 
 // freeOn returns the free space of a volume once the what-ifs have deleted their records.
-func (m *model) freeOn(v *volume) calc.Bytes { return sum(v.usable, m.tried.freedOn(v)) }
+func (m *model) freeOn(v *volume) units.Bytes { return sum(v.usable, m.tried.freedOn(v)) }
 
 // judgeWithGrowth returns when a volume is full with the given replicas, or by disk.growth if that is sooner.
 func (m *model) judgeWithGrowth(v *volume, u usage) (Verdict, Period) {

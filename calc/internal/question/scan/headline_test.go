@@ -8,16 +8,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestHeadlineOfAnOldSnapshot(t *testing.T) {
 	t.Parallel()
 	r := example().scan(t)
-	for age, want := range map[calc.Millis]string{
+	for age, want := range map[units.Millis]string{
 		day:     "/data/a on broker 2 is 82 % full. It fills up in 3 to 6 d.|Topic audit causes 96 % of the growth. 5 other log directories are at risk within 30 d.",
 		2 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
 		9 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|That date has passed. Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
@@ -64,7 +65,7 @@ func TestHeadlineNamesTheTopicThatGrows(t *testing.T) {
 
 func TestAllClearHasThePeakOfTheBars(t *testing.T) {
 	t.Parallel()
-	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{example().file()}, Settings: []calc.Pair{{Key: "disk", Value: "20TB"}, {Key: "horizon", Value: "30d"}}}), answer.Scan{})
+	a, err := answer.Ask(t.Context(), answer.Load(answer.Input{Files: []inventory.Source{example().file()}, Settings: []core.Pair{{Key: "disk", Value: "20TB"}, {Key: "horizon", Value: "30d"}}}), answer.Scan{})
 	require.NoError(t, err)
 	b := a.Brief()
 	peaks := regexp.MustCompile(`the fullest peaks at (\d+)\s%, or at most (\d+)\s%`).FindStringSubmatch(b.Headline)

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // expired empties a log, as retention does after a long pause.
@@ -24,10 +24,10 @@ func expired(p *snapshot.Partition) {
 }
 
 // writtenAtSize gives the records of the scan's seconds another size.
-func writtenAtSize(size calc.Bytes) func(*snapshot.Partition) {
+func writtenAtSize(size units.Bytes) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		for i, last := 0, p.Readings[2]; i < 2; i++ {
-			p.Readings[i].Bytes = last.Bytes - calc.Bytes(last.End-p.Readings[i].End)*size
+			p.Readings[i].Bytes = last.Bytes - units.Bytes(last.End-p.Readings[i].End)*size
 		}
 	}
 }
@@ -42,10 +42,10 @@ func TestUnseenTrafficIsBounded(t *testing.T) {
 	const perDay = 86_400e6
 	for name, c := range map[string]struct {
 		topic
-		tight, roomy calc.Bytes // disks that the bound fills, and does not
+		tight, roomy units.Bytes // disks that the bound fills, and does not
 		says         string
 	}{
-		"a retention of hours": {topic{age: 4*hour + calc.Minute, config: "retention.ms=4h", history: true}, perDay, 2 * perDay, "less than a day"},
+		"a retention of hours": {topic{age: 4*hour + units.Minute, config: "retention.ms=4h", history: true}, perDay, 2 * perDay, "less than a day"},
 		"in a tiered topic":    {topic{age: 4 * hour, config: "remote.storage.enable=true local.retention.ms=4h"}, perDay, 4 * perDay, "less than a day"},
 		"a rest":               {topic{age: 9 * hour, config: "retention.ms=2d", edit: silentFor(40 * hour)}, 2 * perDay, 6 * perDay, "nothing for 40 h"},
 		"an empty log":         {topic{age: 2 * day, config: "retention.ms=1d", edit: expired}, perDay, 3 * perDay, "have expired"},
@@ -80,12 +80,12 @@ func TestWhatHidesNothing(t *testing.T) {
 // The same 1 MB/s in other records fills no disk.
 func TestRepackedRecordsAreNoRise(t *testing.T) {
 	for _, c := range []struct {
-		since calc.Millis
-		size  calc.Bytes
+		since units.Millis
+		size  units.Bytes
 	}{{6 * hour, 5 * recordBytes}, {day, recordBytes / 4}} {
 		repack := func(p *snapshot.Partition) {
 			from := p.Lookups[slices.IndexFunc(p.Lookups, func(l snapshot.Lookup) bool { return l.Time >= now-c.since })].Offset
-			recount := func(o *calc.Offset) { *o = min(*o, from) + max(*o-from, 0)*recordBytes/calc.Offset(c.size) }
+			recount := func(o *units.Offset) { *o = min(*o, from) + max(*o-from, 0)*recordBytes/units.Offset(c.size) }
 			for i := range p.Lookups {
 				recount(&p.Lookups[i].Offset)
 			}
@@ -103,10 +103,10 @@ func TestRepackedRecordsAreNoRise(t *testing.T) {
 
 // The log had a burst three days ago, so its next rise may end too. It gains 2 days per day, and has room for 3.5 more.
 func TestRiseOfRestlessTrafficIsNoticedBeforeItAlarms(t *testing.T) {
-	restless := func(age calc.Millis) *cluster {
+	restless := func(age units.Millis) *cluster {
 		return newCluster(1, 1, 11.5*86_400e6).add(topic{name: "orders", rate: 1e6, age: 7 * day, history: true, edit: func(p *snapshot.Partition) {
 			risen(age, 3)(p)
-			added := calc.Offset(12 * 3600 * 1e6 / recordBytes)
+			added := units.Offset(12 * 3600 * 1e6 / recordBytes)
 			for i := range p.Lookups {
 				if p.Lookups[i].Time < now-3*day {
 					p.Lookups[i].Offset -= added
@@ -115,7 +115,7 @@ func TestRiseOfRestlessTrafficIsNoticedBeforeItAlarms(t *testing.T) {
 			}
 			for i := range p.Readings {
 				r := &p.Readings[i]
-				r.End, r.Stable, r.Bytes = r.End+added, r.End+added, r.Bytes+calc.Bytes(added)*recordBytes
+				r.End, r.Stable, r.Bytes = r.End+added, r.End+added, r.Bytes+units.Bytes(added)*recordBytes
 			}
 			p.Newest.Offset, p.Logs[0].Bytes = p.Newest.Offset+added, p.Readings[2].Bytes
 		}})

@@ -3,22 +3,22 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // piece is a part of today's log whose timestamps are taken to be evenly spaced. They are relative to the snapshot.
 type piece struct {
-	bytes    calc.Bytes
-	from, to calc.Millis
+	bytes    units.Bytes
+	from, to units.Millis
 	rolls    bool // a new segment begins with it
 	closed   bool // no segment begins inside it
 }
 
 // maxAge limits timestamps in both directions, so that no sum of times overflows.
-const maxAge = 50 * 365 * calc.Day
+const maxAge = 50 * 365 * units.Day
 
-func newPiece(bytes calc.Bytes, from, to calc.Millis) piece {
+func newPiece(bytes units.Bytes, from, to units.Millis) piece {
 	to = min(max(to, -maxAge), maxAge)
 	return piece{bytes: bytes, from: min(max(from, -maxAge), to), to: to}
 }
@@ -39,7 +39,7 @@ func (m *model) history(p *partition, log *snapshot.Log) []piece {
 }
 
 // timeFor returns the time in which a partition received some bytes, or 0 if that is unknown.
-func (p *partition) timeFor(size calc.Bytes) calc.Millis {
+func (p *partition) timeFor(size units.Bytes) units.Millis {
 	rate := p.rate.Mean
 	// p.rate can be a what-if, which says nothing about the past.
 	if measured := p.estimate.Throughput; measured.Known() {
@@ -60,7 +60,7 @@ func (p *partition) redated(log *snapshot.Log) *snapshot.Log {
 	}
 	dated := *log
 	dated.Created, dated.Segments = 0, slices.Clone(log.Segments)
-	var all, later calc.Bytes // of the copied segments after the oldest
+	var all, later units.Bytes // of the copied segments after the oldest
 	for _, s := range log.Segments[1:copied] {
 		all += s.Bytes
 	}
@@ -86,13 +86,13 @@ func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
 	} else if log.Created > 0 {
 		from = max(from, log.Created-log.ListedAt)
 	}
-	var bytes calc.Bytes
+	var bytes units.Bytes
 	for i, s := range log.Segments {
 		// Segments are joined until a piece has its share of the log. The last closed segment, the active one, and the last one that the log
 		// cleaner has written always end a piece.
 		isBoundary := i >= len(log.Segments)-2 || log.Cleaned != nil && i+1 == int(*log.Cleaned)
 		bytes += s.Bytes
-		if bytes > 0 && (isBoundary || bytes >= log.Bytes/calc.Bytes(p.topic.parts)) {
+		if bytes > 0 && (isBoundary || bytes >= log.Bytes/units.Bytes(p.topic.parts)) {
 			next := newPiece(bytes, from, min(s.Modified-log.ListedAt, 0))
 			next.rolls, next.closed = true, true
 			pieces = append(pieces, next)
@@ -105,7 +105,7 @@ func (p *partition) historyOfSegments(log *snapshot.Log) (pieces []piece) {
 
 // historyOfOffsets spreads a size over the offsets, and takes the timestamps from the look-ups. A look-up is the first record at or after
 // some time, and they are sorted by that time.
-func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces []piece) {
+func (p *partition) historyOfOffsets(size units.Bytes, now units.Millis) (pieces []piece) {
 	last, e := p.last(), p.estimate
 	start := max(last.Start, 0) // it is -1 if unknown
 	if p.LocalStart != nil {    // the size of a tiered log is that of its local part
@@ -113,7 +113,7 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 	}
 	// position returns the bytes before an offset. If the record size has changed, the records on each side have their own average.
 	repacked, newer := p.repacked(size, now)
-	position := func(o calc.Offset) calc.Bytes {
+	position := func(o units.Offset) units.Bytes {
 		if o >= repacked {
 			return size - min(scaled(newer, last.End-o, last.End-repacked), newer)
 		}
@@ -127,12 +127,12 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 	startsAhead := outlier == nil || outlier.Offset <= start || outlier.Timestamp-now < e.Future/2
 	continuous := e.ClockAhead && startsAhead
 	// end is the timestamp of the last record, relative to now.
-	end := calc.Millis(0)
+	end := units.Millis(0)
 	if p.hasNewest() && (e.Future == 0 || continuous) { // the timestamp of an outlier is not that of the last record
 		end = p.Newest.Timestamp - now
 	}
 	// The next piece begins at the time at, after done bytes. Without a look-up of the oldest record, the throughput gives its age.
-	at, done := end-p.timeFor(size), calc.Bytes(0)
+	at, done := end-p.timeFor(size), units.Bytes(0)
 	for i, l := range p.Lookups {
 		switch timestamp := l.Timestamp - now; {
 		case l.Offset == snapshot.None || l.Timestamp == snapshot.None || timestamp > end: // it has found nothing, or the outlier
@@ -154,7 +154,7 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 	if e.Future == 0 || continuous {
 		return pieces
 	}
-	blocking := calc.Bytes(0) // an outlier of unknown offset goes first, where it keeps all segments
+	blocking := units.Bytes(0) // an outlier of unknown offset goes first, where it keeps all segments
 	if outlier != nil {
 		blocking = position(outlier.Offset)
 	}
@@ -162,12 +162,12 @@ func (p *partition) historyOfOffsets(size calc.Bytes, now calc.Millis) (pieces [
 }
 
 // repacked returns the offset from which records have a new size, and the bytes since. Without one, that is the end.
-func (p *partition) repacked(size calc.Bytes, now calc.Millis) (calc.Offset, calc.Bytes) {
+func (p *partition) repacked(size units.Bytes, now units.Millis) (units.Offset, units.Bytes) {
 	end := p.last().End
 	age := p.topic.estimate.Repacked
 	for _, l := range p.Lookups {
 		// The look-ups are sorted by time, so this is the first one since the change.
-		if age > 0 && l.Offset != snapshot.None && now-l.Time <= age+calc.Minute {
+		if age > 0 && l.Offset != snapshot.None && now-l.Time <= age+units.Minute {
 			return l.Offset, min(scaled(p.estimate.RecordBytes, end-l.Offset, 1), size)
 		}
 	}
@@ -175,9 +175,9 @@ func (p *partition) repacked(size calc.Bytes, now calc.Millis) (calc.Offset, cal
 }
 
 // firstFuture returns the first record that is known to have a future timestamp, or nil.
-func (p *partition) firstFuture(now calc.Millis) *snapshot.Record {
+func (p *partition) firstFuture(now units.Millis) *snapshot.Record {
 	for _, l := range p.Lookups {
-		if l.Offset != snapshot.None && l.Timestamp-now > calc.Minute/2 {
+		if l.Offset != snapshot.None && l.Timestamp-now > units.Minute/2 {
 			return &snapshot.Record{Offset: l.Offset, Timestamp: l.Timestamp}
 		}
 	}
@@ -188,7 +188,7 @@ func (p *partition) firstFuture(now calc.Millis) *snapshot.Record {
 }
 
 // split returns the pieces with a boundary at a position, and the index of the first piece after it.
-func split(pieces []piece, position calc.Bytes) ([]piece, int) {
+func split(pieces []piece, position units.Bytes) ([]piece, int) {
 	for i, p := range pieces {
 		switch {
 		case position <= 0:
@@ -208,7 +208,7 @@ func split(pieces []piece, position calc.Bytes) ([]piece, int) {
 }
 
 // withRecord returns the pieces with one more record at a position.
-func withRecord(pieces []piece, position calc.Bytes, timestamp calc.Millis) []piece {
+func withRecord(pieces []piece, position units.Bytes, timestamp units.Millis) []piece {
 	pieces, i := split(pieces, position)
 	record := newPiece(batchBytes, timestamp, timestamp)
 	pieces = slices.Concat(pieces[:i], []piece{record}, pieces[i:])
@@ -222,7 +222,7 @@ func withRecord(pieces []piece, position calc.Bytes, timestamp calc.Millis) []pi
 }
 
 // shifted returns the pieces with later timestamps.
-func shifted(pieces []piece, by calc.Millis) []piece {
+func shifted(pieces []piece, by units.Millis) []piece {
 	pieces = slices.Clone(pieces)
 	for i := range pieces {
 		pieces[i].from += by

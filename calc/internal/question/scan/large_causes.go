@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the causes that a first screen must name: those that hold a tenth of the disk, or most of its growth.
@@ -20,9 +21,9 @@ const mostCauses = 3
 type largeCause struct {
 	finding     *Finding // nil for such a topic
 	topic       *topic   // nil if the finding is about the volume
-	today       calc.Bytes
-	bytes       calc.Bytes // the same, with the growth that is certain within the horizon
-	observation string     // of a topic without a finding: the sentence about the rise of its traffic, or ""
+	today       units.Bytes
+	bytes       units.Bytes // the same, with the growth that is certain within the horizon
+	observation string      // of a topic without a finding: the sentence about the rise of its traffic, or ""
 }
 
 // troubled returns the log directory whose causes the first screen names, or nil. After a failure, that is the first that is short
@@ -88,7 +89,7 @@ func (r *Result) largeTopics(d *LogDir, found []largeCause) (all []largeCause) {
 	if d.dir != nil {
 		dirs = d.dir.volume.dirs
 	}
-	sizes, growth := map[*topic]calc.Bytes{}, map[*topic]calc.Bytes{}
+	sizes, growth := map[*topic]units.Bytes{}, map[*topic]units.Bytes{}
 	forecaster := m.newForecaster()
 	for _, dir := range dirs {
 		for _, replica := range dir.replicas {
@@ -104,7 +105,7 @@ func (r *Result) largeTopics(d *LogDir, found []largeCause) (all []largeCause) {
 			}
 		}
 	}
-	var largest calc.Bytes
+	var largest units.Bytes
 	for _, size := range sizes {
 		largest = max(largest, size)
 	}
@@ -132,7 +133,7 @@ func (r *Result) largeTopics(d *LogDir, found []largeCause) (all []largeCause) {
 }
 
 // measuredCapacity returns the capacity of a log directory even if it is offline, or 0 if it is unknown.
-func (d *LogDir) measuredCapacity() calc.Bytes { return valueOf(cmp.Or(d.Capacity, d.at.Total)) }
+func (d *LogDir) measuredCapacity() units.Bytes { return valueOf(cmp.Or(d.Capacity, d.at.Total)) }
 
 // isFillingUp reports whether the oldest record of a topic is under nine tenths of its retention time, as with records of 3 days and a
 // retention of 7. If its retention is blocked, the growth does not end there. At its size limit, the growth has ended already.
@@ -197,12 +198,12 @@ func (r *Result) causeLine(c largeCause) brief.Part {
 	} else if r.growsMost(c.topic, d) {
 		return r.growth
 	}
-	line := brief.LargeTopic{Topic: calc.Printable(c.topic.Name), Disk: brief.TheDisk, Observation: c.observation}
+	line := brief.LargeTopic{Topic: core.Printable(c.topic.Name), Disk: brief.TheDisk, Observation: c.observation}
 	line.Level = brief.Level{Bytes: c.today, Size: d.measuredCapacity()}
 	if needsName {
 		line.Disk = brief.Name(d.Name)
 	}
-	if oldest := c.topic.estimate.Oldest; oldest != nil && ageOf(oldest) >= calc.Minute { // ls may show no seconds
+	if oldest := c.topic.estimate.Oldest; oldest != nil && ageOf(oldest) >= units.Minute { // ls may show no seconds
 		line.Age = ageOf(oldest)
 		if c.topic.isFillingUp() {
 			line.Retention, _ = c.topic.planned.localTime()

@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // plantedCause is a cause of a full disk. says is a pattern for the sentence that names it, in which NAME stands for its topic.
@@ -35,7 +35,7 @@ var plantedCauses = map[string]plantedCause{
 }
 
 // plant adds a cause of about some size to every disk.
-func (c *cluster) plant(kind, name string, size calc.Bytes) *cluster {
+func (c *cluster) plant(kind, name string, size units.Bytes) *cluster {
 	t := plantedCauses[kind].topic
 	if t.age == 0 {
 		for _, b := range c.Brokers {
@@ -47,11 +47,11 @@ func (c *cluster) plant(kind, name string, size calc.Bytes) *cluster {
 		size = size * 2 / 3
 	}
 	t.name, t.partitions, t.replicas, t.history = name, 2, len(c.Brokers), true
-	t.rate = size / 2 / calc.Bytes(t.age/calc.Second)
+	t.rate = size / 2 / units.Bytes(t.age/units.Second)
 	return c.add(t)
 }
 
-func (c *cluster) withSteady(size calc.Bytes) *cluster {
+func (c *cluster) withSteady(size units.Bytes) *cluster {
 	return c.add(topic{name: "healthy", partitions: 2, replicas: len(c.Brokers), rate: size / 2 / 604_800, age: 7 * day, history: true})
 }
 
@@ -79,12 +79,12 @@ func TestGuardsTheFirstScreenNamesBothCausesOfADisk(t *testing.T) {
 		pair := []string{kinds[random.IntN(len(kinds))], kinds[1+random.IntN(len(kinds)-1)]}
 		const percent = 10e9
 		c := newCluster(1+2*random.IntN(2), 1, 100*percent)
-		left := calc.Bytes(88 + random.IntN(10))
+		left := units.Bytes(88 + random.IntN(10))
 		if random.IntN(4) == 0 { // the disk is full
 			left = 101
 		}
 		for i, kind := range pair {
-			share := calc.Bytes(20 + random.IntN(20))
+			share := units.Bytes(20 + random.IntN(20))
 			c.plant(kind, fmt.Sprint("topic-", i), share*percent)
 			left -= share
 		}
@@ -149,7 +149,7 @@ func TestGuardsTheStepOfACausePrecedesALargerDisk(t *testing.T) {
 
 func TestGuardsNoDiskSizeRestsOnAnUnknownRetention(t *testing.T) {
 	t.Parallel()
-	for _, size := range []calc.Bytes{500e9, 850e9, 970e9} {
+	for _, size := range []units.Bytes{500e9, 850e9, 970e9} {
 		c := newCluster(1, 1, 1e12).plant("long", "orders", size)
 		c.Topics[0].Config, c.BrokerDefaults = nil, nil
 		_, screen, r := c.lead(t)

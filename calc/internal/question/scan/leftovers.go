@@ -3,7 +3,7 @@ package scan
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // LeftoversText names the files beside a log directory's records that hold none, for the legend of its bar: those that Kafka has
@@ -13,8 +13,8 @@ func (r *Result) LeftoversText(d *LogDir) string {
 		return ""
 	}
 	m, v := r.model, d.dir.volume
-	noticeable := max(v.used()/100, calc.MiB)
-	var deleted calc.Bytes
+	noticeable := max(v.used()/100, units.MiB)
+	var deleted units.Bytes
 	for _, replica := range d.dir.replicas {
 		deleted = sum(deleted, replica.DeletedBytes)
 	}

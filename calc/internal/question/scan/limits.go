@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -68,7 +68,7 @@ func (m *model) notChecked() []string {
 	}
 	if m.metadataErr != nil {
 		problem, _, _ := strings.Cut(m.metadataErr.Error(), "\n")
-		all = append(all, fmt.Sprintf("The retention of %s: %s.", calc.MetadataTopicName, problem))
+		all = append(all, fmt.Sprintf("The retention of %s: %s.", core.MetadataTopicName, problem))
 	}
 	return all
 }
@@ -100,9 +100,9 @@ func (m *model) topicsWhere(condition func(*topic) bool) string {
 }
 
 // assumptions lists what the forecast takes for granted.
-func (m *model) assumptions() []calc.Assumption {
-	all := []calc.Assumption{}
-	add := func(key, value, why string) { all = append(all, calc.Assumption{Key: key, Value: value, Why: why}) }
+func (m *model) assumptions() []core.Assumption {
+	all := []core.Assumption{}
+	add := func(key, value, why string) { all = append(all, core.Assumption{Key: key, Value: value, Why: why}) }
 	// about adds an assumption that names the topics to which it applies. It matters only for those with replicas and traffic.
 	about := func(key, value, why string, condition func(*topic) bool) {
 		if list := m.topicsWhere(func(t *topic) bool { return t.logs > 0 && t.rate.Mean > 0 && condition(t) }); list != "" {

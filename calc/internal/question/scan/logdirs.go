@@ -5,13 +5,13 @@ import (
 	"path"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
-func fullBelow(total calc.Bytes) calc.Bytes { return measured.FullBelow(total) }
+func fullBelow(total units.Bytes) units.Bytes { return measured.FullBelow(total) }
 
 // pendingTopics returns the topics on a volume whose expired segments await a retention check, if they would fill it without
 // one. A single scan cannot tell whether that check runs.
@@ -58,19 +58,19 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 		return Unknown, Period{}
 	// A full file system still reports a few free blocks. u is nil without a forecast, and u[0] is the size of the replicas now.
 	case u == nil && v.usable < fullBelow(v.total), u != nil && room-u[0].low < fullBelow(v.total):
-		return Full, Period{new(calc.Millis), new(calc.Millis)}
+		return Full, Period{new(units.Millis), new(units.Millis)}
 	case u == nil:
 		return Unknown, Period{}
 	}
-	reach := func(at func(int) calc.Bytes) *calc.Millis { return m.reach(room, at) }
-	full := Period{reach(func(i int) calc.Bytes { return u[i].highest() }),
-		reach(func(i int) calc.Bytes { return u[i].low })}
+	reach := func(at func(int) units.Bytes) *units.Millis { return m.reach(room, at) }
+	full := Period{reach(func(i int) units.Bytes { return u[i].highest() }),
+		reach(func(i int) units.Bytes { return u[i].low })}
 	verdict := Fits
 	switch {
 	case full.Latest != nil: // even the lowest throughput fills it
 		verdict = Fills
 		full.Earliest = new(min(*full.Earliest, *full.Latest)) // both are interpolated, so they are kept in order
-	case reach(func(i int) calc.Bytes { return u[i].highest() - u[i].guess }) != nil: // the highest does, without any guess
+	case reach(func(i int) units.Bytes { return u[i].highest() - u[i].guess }) != nil: // the highest does, without any guess
 		verdict = MayFill
 	case full.Earliest != nil || m.in.Gaps != nil || m.gapsOf(v) != nil: // only a guess fills it, or missing input could
 		verdict = Unknown
@@ -102,7 +102,7 @@ func (m *model) logDirResults() []LogDir {
 		// traffic.
 		isForecast := full.Earliest != nil && verdict != Full && !m.isByGrowth(full)
 		if mayRiseFurther && isForecast && v.flood == nil {
-			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) calc.Bytes { return v.lasting[i] })))
+			full.Earliest = new(min(*full.Earliest, *m.reach(v.room(), func(i int) units.Bytes { return v.lasting[i] })))
 		}
 		partial := m.isPartial(v) // it may have replicas that no file shows
 		knowsAllRates := (v.unmeasured == nil || m.areSmall(v)) && !partial
@@ -136,7 +136,7 @@ func (m *model) logDirResults() []LogDir {
 				mean = sum(v.used()-v.replicas, mean)
 				high = sum(v.used()-v.replicas, high)
 				if m.growth > 0 { // as for the time until it is full, the faster of disk.growth and the forecast counts
-					grown := sum(v.total, -m.freeOn(v), scaled(m.growth, m.horizon, calc.Day))
+					grown := sum(v.total, -m.freeOn(v), scaled(m.growth, m.horizon, units.Day))
 					mean = max(mean, grown)
 					high = max(high, grown)
 				}
@@ -175,7 +175,7 @@ func (m *model) logDirResults() []LogDir {
 		}
 		return rank[d.Verdict]
 	}
-	soonest := func(d *LogDir) calc.Millis {
+	soonest := func(d *LogDir) units.Millis {
 		if m.overfillOf(d) > 0 {
 			return moveUrgency
 		}

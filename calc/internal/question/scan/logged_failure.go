@@ -7,11 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the failed log directories that a broker's log shows.
@@ -86,7 +87,7 @@ func (m *model) writeFailed() *Finding {
 		Evidence: fmt.Sprintf("%s shows the failure, and no start after it.", lineName(first.Place)),
 		Next:     "Follow the recovery steps. If the broker has started since, add its newer log.",
 	}
-	switch dirs := calc.Printable(firstOf(first.Dirs, 2)); {
+	switch dirs := core.Printable(firstOf(first.Dirs, 2)); {
 	case first.NoSpace && m.hasFullVolume(nil): // that volume is on another broker, which the headline names next
 		f.Title = fmt.Sprintf("Broker %d has run out of disk space", *first.Broker)
 	case first.NoSpace && dirs == "":
@@ -100,7 +101,7 @@ func (m *model) writeFailed() *Finding {
 		f.Path = &first.Dirs[0]
 	}
 	if first.Error != "" && !first.NoSpace { // the title already names a lack of space
-		f.Title = fmt.Sprintf("%s (%s)", f.Title, calc.Printable(first.Error))
+		f.Title = fmt.Sprintf("%s (%s)", f.Title, core.Printable(first.Error))
 	}
 	if first.At > 0 { // the line has a time
 		f.Evidence = fmt.Sprintf("%s shows the failure on %s, and no start after it.", lineName(first.Place), loggedDate(first))
@@ -128,7 +129,7 @@ func (m *model) afterCheck(step Step) Step {
 	if failed == nil || m.hasFullVolume(nil) {
 		return step
 	}
-	where := cmp.Or(calc.Printable(firstOf(m.loggedDirs(), 2)), "the log directory")
+	where := cmp.Or(core.Printable(firstOf(m.loggedDirs(), 2)), "the log directory")
 	check := "It is offline if the broker is down, or if kafka-log-dirs.sh shows its error."
 	if failed[0].At > 0 {
 		check = sentences(fmt.Sprintf("It failed on %s.", loggedDate(failed[0])), check)
@@ -140,10 +141,10 @@ func (m *model) afterCheck(step Step) Step {
 
 const (
 	// lastWrites is how close to its logged failure the last write in a log directory is.
-	lastWrites = calc.Minute
+	lastWrites = units.Minute
 	// Time zones differ by a multiple of zoneStep, up to mostZonesApart.
-	zoneStep       = 30 * calc.Minute
-	mostZonesApart = 14 * calc.Hour
+	zoneStep       = 30 * units.Minute
+	mostZonesApart = 14 * units.Hour
 )
 
 // isWrittenSince reports whether dated listings show later writes in all the log directories that an incident may be about. That dismisses
@@ -151,7 +152,7 @@ const (
 func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 	type dirID struct{ broker, dir int32 }
 	// ListedAt is the last write that a listing shows in a log directory.
-	written := map[dirID]calc.Millis{}
+	written := map[dirID]units.Millis{}
 	for _, t := range s.Topics {
 		for _, p := range t.Partitions {
 			for _, log := range p.Logs {
@@ -179,10 +180,10 @@ func isWrittenSince(s *snapshot.Snapshot, i observe.Incident) bool {
 				return false
 			}
 			// The log's times have no zone. They are probably in that of the listing, unless its last write is the failure in another zone.
-			later := written[dirID{b.ID, int32(k)}] + calc.Millis(*b.UTCOffset)*calc.Minute - i.At
+			later := written[dirID{b.ID, int32(k)}] + units.Millis(*b.UTCOffset)*units.Minute - i.At
 			// For example, a last write 2 h after the failure can be the failure itself, in a zone 2 h apart. The match allows a write from
 			// lastWrites before the failure to 10 s after it.
-			mayBeInOtherZone := later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*calc.Second
+			mayBeInOtherZone := later <= mostZonesApart && (later+lastWrites)%zoneStep <= lastWrites+10*units.Second
 			if later <= lastWrites || mayBeInOtherZone {
 				return false
 			}

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Each test here compares two inputs that differ in one fact, which makes a step lose more records or a forecast uncertain.
@@ -27,7 +27,7 @@ func (g *guarded) lossOf(t *testing.T, setting string) string {
 // During a replay, the age of a timestamp does not show when its record was written, so the effect of a lower retention.ms is unknown.
 func TestGuardsAReplayGetsASizeLimit(t *testing.T) {
 	t.Parallel()
-	for lag, want := range map[calc.Millis]string{0: "orders:retention.ms", 2 * hour: "orders:retention.bytes"} {
+	for lag, want := range map[units.Millis]string{0: "orders:retention.ms", 2 * hour: "orders:retention.bytes"} {
 		g := runningTopic()
 		g.partition.Newest.Timestamp -= lag
 		options := g.ask(t, 20*GiB).Free
@@ -73,8 +73,8 @@ func TestGuardsAListingSaysHowMuchIsOlderThanTheRetention(t *testing.T) {
 	assert.NotContains(t, g.lossOf(t, "orders:retention.ms=6d"), "listed segments")
 	log := &g.partition.Logs[0]
 	g.Brokers[0].UTCOffset = new(int32(0))
-	for n := range calc.Millis(7) {
-		log.Segments = append(log.Segments, snapshot.Segment{Base: calc.Offset(n), Bytes: log.Bytes / 7, Modified: g.TakenAt - (6-n)*day - hour})
+	for n := range units.Millis(7) {
+		log.Segments = append(log.Segments, snapshot.Segment{Base: units.Offset(n), Bytes: log.Bytes / 7, Modified: g.TakenAt - (6-n)*day - hour})
 	}
 	assert.Regexp(t, "possibly all.* 14 % of its listed segments", g.lossOf(t, "orders:retention.ms=6d"))
 	assert.NotContains(t, g.lossOf(t, "orders:retention.bytes=1GB"), "listed segments")
@@ -120,7 +120,7 @@ func TestGuardsAnEntryAsLargeAsTheReplicasIsNotMoved(t *testing.T) {
 func TestGuardsUnseenTrafficWithholdsAnAllClear(t *testing.T) {
 	t.Parallel()
 	const perDay = 86_400e6
-	short := topic{name: "orders", rate: 1e6, age: 4*hour + calc.Minute, config: "retention.ms=4h", history: true}
+	short := topic{name: "orders", rate: 1e6, age: 4*hour + units.Minute, config: "retention.ms=4h", history: true}
 	assert.Equal(t, answer.StatusOK, newCluster(1, 1, 2*perDay).add(short).brief(t, answer.Scan{}).Status)
 
 	tight := newCluster(1, 1, perDay).add(short)
@@ -147,7 +147,7 @@ func TestGuardsAStartAfterOnlyDfNeedsTheLargestReserve(t *testing.T) {
 // All records were written in the last 10 hours, although their timestamps are days old.
 func TestGuardsOldTimestampsDoNotDateTheLossOfASizeLimit(t *testing.T) {
 	t.Parallel()
-	for _, lag := range []calc.Millis{0, 5 * day} {
+	for _, lag := range []units.Millis{0, 5 * day} {
 		g := guard(newCluster(1, 1, TiB).add(topic{name: "orders", rate: 1e6, age: 10 * hour, history: true}))
 		g.partition.Newest.Timestamp -= lag
 		for i := range g.partition.Lookups {
@@ -238,7 +238,7 @@ func TestGuardsAWhatIfOfADoubtfulLimitHasNoCommand(t *testing.T) {
 // The copy of 60 GB needs its room beside the replica, because both log directories are on one volume.
 func TestGuardsAMoveWithinAVolumeNeedsRoomForItsCopy(t *testing.T) {
 	t.Parallel()
-	for capacity, hasCommand := range map[calc.Bytes]bool{100e9: false, 200e9: true} {
+	for capacity, hasCommand := range map[units.Bytes]bool{100e9: false, 200e9: true} {
 		c := newCluster(1, 2, 0).add(topic{name: "orders", rate: 1e5, age: 7 * day})
 		for i := range c.Brokers[0].LogDirs {
 			d := &c.Brokers[0].LogDirs[i]

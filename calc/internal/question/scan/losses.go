@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file recognizes what a start on a full disk has destroyed: segments, or the cluster's metadata.
@@ -90,7 +90,7 @@ func saveStrays() Step {
 func (m *model) lossFindings() (all []Finding) {
 	if evidence := m.lostMetadata(); evidence != "" {
 		var entries []snapshot.Entry
-		var size calc.Bytes
+		var size units.Bytes
 		for _, s := range m.strays() {
 			entries = append(entries, s.Entry)
 			size = sum(size, s.Bytes)

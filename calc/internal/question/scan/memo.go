@@ -3,9 +3,9 @@ package scan
 import (
 	"sync"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Memo keeps the simulations of earlier scans of the same files, so that a what-if simulates only the topics that it changes.
@@ -19,13 +19,13 @@ type memoKey struct {
 	broker, dir    int32
 	today, planned config
 	rate           estimate.Rate
-	keyBytes       calc.Bytes
+	keyBytes       units.Bytes
 	margin         bool
 	isSmall        bool // with parts and grain, how finely the topic is simulated, which depends on the other topics
 	parts          int64
-	grain          calc.Millis
+	grain          units.Millis
 	side           traffic.Side
-	horizon, first calc.Millis // with steps, they tell one list of times from another
+	horizon, first units.Millis // with steps, they tell one list of times from another
 	steps          int
 }
 

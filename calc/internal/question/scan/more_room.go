@@ -7,20 +7,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the steps that make room for data that stays: balancing, moves, a lower local retention, and larger disks.
 
 // Balanced is the plan of the balanced placement for a scanned cluster.
 type Balanced struct {
-	Fullest brief.Level // with today's data
-	Copied  calc.Bytes  // 0 if unknown
-	FullIn  calc.Millis // or [calc.Never]
+	Fullest brief.Level  // with today's data
+	Copied  units.Bytes  // 0 if unknown
+	FullIn  units.Millis // or [units.Never]
 }
 
 // balancedSetting makes "partsize cluster" plan the moves.
@@ -90,7 +90,7 @@ func (a *adviser) balancing() *FirstStep {
 	var level brief.Part
 	var b *Balanced
 	if r.spread != nil && r.spread.helps { // the finding about uneven disks has estimated the level after balancing
-		b = &Balanced{Fullest: r.spread.balanced, FullIn: calc.Never}
+		b = &Balanced{Fullest: r.spread.balanced, FullIn: units.Never}
 		level = w.Say("about %s", b.Fullest)
 	}
 	// The figure above comes from today's sizes alone. The planner is slow, so it is asked only if there is no such figure, or if that
@@ -131,9 +131,9 @@ func (m *model) lastsFrom(l brief.Level) bool {
 	if l.Size == 0 { // without a capacity, nothing shows that it fills up
 		return true
 	}
-	var capacity, growth calc.Bytes
+	var capacity, growth units.Bytes
 	for i := range m.times {
-		var added calc.Bytes
+		var added units.Bytes
 		for _, v := range m.volumes {
 			added = sum(added, v.usage[i].highest()-v.usage[i].guess-v.replicas)
 		}
@@ -213,10 +213,10 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 	case len(o.Settings) > 1:
 		return w.Say("lowering the local retention of %s", topicList(o.Topics))
 	case strings.HasSuffix(key, ".ms"):
-		time, _ := calc.ParseMillis(value) // the option has written it
+		time, _ := units.ParseMillis(value) // the option has written it
 		return w.Say("setting %s of %s to %s", key, name, time)
 	}
-	size, _ := calc.ParseBytes(value)
+	size, _ := units.ParseBytes(value)
 	return w.Say("setting %s of %s to %s", key, name, size)
 }
 
@@ -266,17 +266,17 @@ func (a *adviser) largerDisks() string {
 }
 
 // peakToHold returns the most that the volume of a log directory is known to use within the horizon.
-func (r *Result) peakToHold(d *LogDir) calc.Bytes {
+func (r *Result) peakToHold(d *LogDir) units.Bytes {
 	return max(sum(r.grownUsage(d), d.dir.volume.moved.toReceive), forecastPeak(d))
 }
 
 // grownUsage returns the usage of a volume at the horizon by the setting disk.growth, or today's without it.
-func (r *Result) grownUsage(d *LogDir) calc.Bytes {
-	return sum(d.dir.volume.used(), scaled(r.model.growth, r.Horizon, calc.Day))
+func (r *Result) grownUsage(d *LogDir) units.Bytes {
+	return sum(d.dir.volume.used(), scaled(r.model.growth, r.Horizon, units.Day))
 }
 
 // forecastPeak returns the peak of a volume, or 0 unless the forecast has reached a verdict.
-func forecastPeak(d *LogDir) calc.Bytes {
+func forecastPeak(d *LogDir) units.Bytes {
 	v := d.dir.volume
 	if d.Verdict == Unknown || v.usage == nil {
 		return 0
@@ -293,7 +293,7 @@ func (r *Result) unknownRetentions() (names []string) {
 			continue
 		}
 		v := d.dir.volume
-		var received calc.Bytes
+		var received units.Bytes
 		isOpen := func(p *partition) bool { return !p.topic.planned.limitKnown() && p.rate.High > 0 }
 		for _, dir := range v.dirs {
 			for _, replica := range dir.replicas {
@@ -310,7 +310,7 @@ func (r *Result) unknownRetentions() (names []string) {
 }
 
 // diskSizes returns the size with which the disks that are too small stay within the usage limit, and that with which any disk does.
-func (r *Result) diskSizes() (ofSmall, ofAll calc.Bytes) {
+func (r *Result) diskSizes() (ofSmall, ofAll units.Bytes) {
 	for i := range r.LogDirs {
 		if d := &r.LogDirs[i]; d.dir != nil {
 			size := r.model.limit().Disk(r.peakToHold(d))
@@ -327,7 +327,7 @@ func (r *Result) diskSizes() (ofSmall, ofAll calc.Bytes) {
 
 // DiskSize returns the size with which every disk stays within the usage limit at the highest throughput. It is 0 if that would rest on
 // an unknown retention.
-func DiskSize(r *Result) calc.Bytes {
+func DiskSize(r *Result) units.Bytes {
 	if r.model == nil || r.unknownRetentions() != nil {
 		return 0
 	}
@@ -337,7 +337,7 @@ func DiskSize(r *Result) calc.Bytes {
 
 // diskFix returns the setting that gives all disks a sufficient size. It is the sum of a broker's disks.
 func (r *Result) diskFix() string {
-	volumes := map[int32]calc.Bytes{}
+	volumes := map[int32]units.Bytes{}
 	for _, v := range r.model.volumes {
 		volumes[v.dirs[0].Broker.ID]++
 	}

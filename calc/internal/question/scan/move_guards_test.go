@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The follower of orders on broker 1 moves to broker 2, which has 99 GB free, and 1 GB of events. Both leaders have 60 GB, on broker 3.
@@ -34,7 +34,7 @@ func TestGuardsNoCopyFillsItsDestination(t *testing.T) {
 		"the copy grows to the leader's size": {func(g *guarded) { g.partition.Logs[0].Bytes, *g.Brokers[1].LogDirs[0].Usable = 1e9, 50e9 }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			followedBy := func(id int32, size calc.Bytes) func(*snapshot.Partition) {
+			followedBy := func(id int32, size units.Bytes) func(*snapshot.Partition) {
 				return func(p *snapshot.Partition) {
 					p.Replicas, p.Leader, p.ISR = []int32{3, id}, new(int32(3)), []int32{3, id}
 					p.Logs = []snapshot.Log{{Broker: id, Bytes: size}, {Broker: 3, Bytes: p.Logs[0].Bytes}}
@@ -42,7 +42,7 @@ func TestGuardsNoCopyFillsItsDestination(t *testing.T) {
 			}
 			g := guard(newCluster(3, 1, 0).add(topic{name: "orders", rate: 1e5, age: 7 * day, edit: followedBy(1, 60e9)}).
 				add(topic{name: "events", rate: 1e5, age: 7 * day, edit: followedBy(2, 1e9)}))
-			g.Brokers[1].LogDirs[0].Total, g.Brokers[1].LogDirs[0].Usable = new(calc.Bytes(100e9)), new(calc.Bytes(99e9))
+			g.Brokers[1].LogDirs[0].Total, g.Brokers[1].LogDirs[0].Usable = new(units.Bytes(100e9)), new(units.Bytes(99e9))
 			test.change(g)
 			assert.Equal(t, test.moves, scan.Changes(g.ask(t, 0, "orders-0@1:move=2:/data/a"), false)[0].Commands != nil)
 		})

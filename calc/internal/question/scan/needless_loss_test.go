@@ -8,18 +8,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // No step may delete records while a way that loses none is left.
 
 // manyReplicas is [failedCluster] with several partitions. Each has two segments of 1 GB on broker 1, and has missed 1 GB.
 func manyReplicas(brokers, partitions int, config string) (*cluster, inventory.Source) {
-	c := newCluster(brokers, 1, 4*TiB).add(topic{name: "orders", partitions: partitions, rate: 1e5, age: 30_000 * calc.Second, config: config})
+	c := newCluster(brokers, 1, 4*TiB).add(topic{name: "orders", partitions: partitions, rate: 1e5, age: 30_000 * units.Second, config: config})
 	c.Brokers[0].State, c.Brokers[0].LogDirs = snapshot.Stopped, nil
 	var text string
 	for i := range c.Topics[0].Partitions {
@@ -42,7 +43,7 @@ func TestNoSegmentIsDeletedWhileAReplicaCanLeave(t *testing.T) {
 	for name, test := range map[string]struct {
 		brokers, partitions int
 		config              string
-		free                calc.Bytes
+		free                units.Bytes
 		enough              bool
 	}{
 		"more followers than one step lists": {2, 80, "", 90e9, false},
@@ -65,7 +66,7 @@ func TestRoundingDeletesNoSegment(t *testing.T) {
 	t.Parallel()
 	for brokers, config := range map[int]string{2: "", 3: needsBoth} {
 		c, listing := manyReplicas(brokers, 24, config)
-		for free := 2700 * calc.MiB; free < 2850*calc.MiB; free += 16 * calc.MiB {
+		for free := 2700 * units.MiB; free < 2850*units.MiB; free += 16 * units.MiB {
 			r := askToFree(t, free, c, listing)
 			assert.NotContains(t, kinds(r), "delete-segments", free)
 			assert.True(t, stepOf(t, r, scan.StepEnlarge).Alternative, free)
@@ -78,7 +79,7 @@ func TestFreeSaysThatMoreReplicasCanMove(t *testing.T) {
 	c := newCluster(2, 1, TiB).add(topic{name: "orders", partitions: 80, rate: 1e4, age: 7 * day, history: true, edit: func(p *snapshot.Partition) {
 		p.Replicas[0], p.Logs[0].Broker = 1, 1
 	}})
-	for free, want := range map[calc.Bytes]bool{250e9: false, 350e9: true} { // each replica has 6 GB
+	for free, want := range map[units.Bytes]bool{250e9: false, 350e9: true} { // each replica has 6 GB
 		r := c.free(t, free, "1")
 		require.NotEmpty(t, r.Free)
 		assert.Equal(t, want, r.Free[0].Kind == scan.KindRetention)
@@ -157,7 +158,7 @@ func sharedVolume(more string) inventory.Source {
 
 func TestAllLogDirsOfAVolumeMakeRoomBeforeSegments(t *testing.T) {
 	t.Parallel()
-	c := withFollowers(topic{name: "events", rate: 1e5, age: 30_000 * calc.Second})
+	c := withFollowers(topic{name: "events", rate: 1e5, age: 30_000 * units.Second})
 	const stray = "old-0.0123456789abcdef0123456789abcdef-stray"
 	q := answer.Scan{Free: 1e9, On: "1:/data/a"}
 
@@ -173,7 +174,7 @@ func TestAllLogDirsOfAVolumeMakeRoomBeforeSegments(t *testing.T) {
 // Each follower has 20 MB, which is under a hundredth of the need, but together they have 4 GB.
 func TestManySmallFollowersLeaveBeforeSegments(t *testing.T) {
 	t.Parallel()
-	c := withFollowers(topic{name: "small", partitions: 200, rate: 1000, age: 20_000 * calc.Second})
+	c := withFollowers(topic{name: "small", partitions: 200, rate: 1000, age: 20_000 * units.Second})
 	text := listed("/data/a", "orders-0", 9, 0)
 	for i := range 200 {
 		_, replica, _ := strings.Cut(listed("/data/a", fmt.Sprint("small-", i), 1, 0), "checkpoint\n")
@@ -188,7 +189,7 @@ func TestManySmallFollowersLeaveBeforeSegments(t *testing.T) {
 // mv would fill the destination, and the start would then erase records there.
 func TestAMoveByHandNeedsMeasuredRoom(t *testing.T) {
 	t.Parallel()
-	for capacity, moves := range map[calc.Bytes]bool{5e9: false, 50e9: true} {
+	for capacity, moves := range map[units.Bytes]bool{5e9: false, 50e9: true} {
 		listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 9e9+4096)+"\n"+listed("/data/b", "events-0", 1, capacity))
 		r := ask(t, answer.Scan{Free: 1e9}, []inventory.Source{listing}, "disk=200GB")
 		assert.Equal(t, moves, strings.Contains(kinds(r), "move-replicas"), capacity)
@@ -197,7 +198,7 @@ func TestAMoveByHandNeedsMeasuredRoom(t *testing.T) {
 
 func TestTheRemoteLogMetadataForbidsDeletingSegments(t *testing.T) {
 	t.Parallel()
-	for other, deletes := range map[string]bool{"events-0": true, calc.MetadataTopicName + "-0": false} {
+	for other, deletes := range map[string]bool{"events-0": true, core.MetadataTopicName + "-0": false} {
 		r := ask(t, answer.Scan{Free: 1e9, On: "/data/a"}, []inventory.Source{sharedVolume(other)}, "orders:cleanup.policy=delete")
 		assert.Equal(t, deletes, strings.Contains(kinds(r), "delete-segments"), other)
 	}
@@ -236,7 +237,7 @@ func TestFreeSaysThatOptionsWithoutALossMayBeEnoughTogether(t *testing.T) {
 		p.Replicas, p.Logs = []int32{1, 2}, append(p.Logs, snapshot.Log{Broker: 2, Bytes: p.Logs[0].Bytes})
 	}
 	c.capacity = 4 * TiB
-	for free, want := range map[calc.Bytes]bool{100e9: true, 150e9: false} { // the move and the local retention each free about 60 GB
+	for free, want := range map[units.Bytes]bool{100e9: true, 150e9: false} { // the move and the local retention each free about 60 GB
 		r := c.free(t, free, "1")
 		require.NotEmpty(t, r.Free)
 		assert.Equal(t, scan.KindRetention, r.Free[0].Kind)
@@ -251,7 +252,7 @@ func TestALiveScanComesBeforeDeletingSegments(t *testing.T) {
 		return pastedText("topics.txt", fmt.Sprintf("Topic: orders\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: cleanup.policy=delete\n"+
 			"\tTopic: orders\tPartition: 0\tLeader: %s\tReplicas: %s\tIsr: %s\n", strings.Count(replicas, ",")+1, leader, replicas, isr))
 	}
-	other := func(capacity calc.Bytes) inventory.Source {
+	other := func(capacity units.Bytes) inventory.Source {
 		return pastedText("broker-2.txt", "node.id=2\n"+listed("/data/a", "orders-0", 9, capacity))
 	}
 	scanned := func(gaps ...snapshot.Gap) inventory.Source {

@@ -4,20 +4,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file decides between a snapshot and the brokers' logs. The newer of the two says whether a broker runs.
 
 const (
 	// justScanned is the age up to which a snapshot is newer than any log, whatever the log's time zone is.
-	justScanned = calc.Minute
+	justScanned = units.Minute
 	// mostBehindUTC is how much earlier than in UTC a local time can be.
-	mostBehindUTC = 12 * calc.Hour
+	mostBehindUTC = 12 * units.Hour
 )
 
 // withNewestEvidence returns the input without the failures that precede its scan or listing, and without the states of brokers that

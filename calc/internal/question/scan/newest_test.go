@@ -8,15 +8,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // scannedAgo returns a snapshot of three running brokers with room.
-func scannedAgo(age calc.Millis) inventory.Source {
-	c := newCluster(3, 1, TiB).add(topic{name: "orders", replicas: 3, rate: 1e4, age: 100_000 * calc.Second})
+func scannedAgo(age units.Millis) inventory.Source {
+	c := newCluster(3, 1, TiB).add(topic{name: "orders", replicas: 3, rate: 1e4, age: 100_000 * units.Second})
 	c.TakenAt, c.BootstrapServer = now-age, "kafka-1:9092"
 	return c.file()
 }
@@ -28,13 +28,13 @@ func fullListings(brokers ...int) (files []inventory.Source) {
 	return files
 }
 
-func serverLog(broker int, at calc.Millis, message string) inventory.Source {
+func serverLog(broker int, at units.Millis, message string) inventory.Source {
 	line := fmt.Sprintf("[%s,000] ERROR [BrokerServer id=%d] %s\n", time.UnixMilli(int64(at)).UTC().Format(time.DateTime), broker, message)
 	return inventory.Source{Name: "server.log", Data: []byte(line)}
 }
 
 func TestEachStepCoversAllFullBrokers(t *testing.T) {
-	r := ask(t, answer.Scan{Free: 100 * calc.MiB}, append(fullListings(1, 2, 3), scannedAgo(hour)))
+	r := ask(t, answer.Scan{Free: 100 * units.MiB}, append(fullListings(1, 2, 3), scannedAgo(hour)))
 	assert.Equal(t, "stop-restarts enlarge-volume stop-broker copy-log-directory "+strings.Repeat("delete-segments ", 3)+
 		"check-room start-broker remove-cause", kinds(r))
 	for _, s := range r.Failure.Steps[:len(r.Failure.Steps)-1] {
@@ -47,13 +47,13 @@ func TestEachStepCoversAllFullBrokers(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(string(r.Text()), fmt.Sprintf(`"Not broker %d"`, id)), "each broker has its own last resort")
 	}
 
-	r = ask(t, answer.Scan{Free: 100 * calc.MiB, On: "2"}, append(fullListings(1, 2, 3), scannedAgo(hour)))
+	r = ask(t, answer.Scan{Free: 100 * units.MiB, On: "2"}, append(fullListings(1, 2, 3), scannedAgo(hour)))
 	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Title, "on broker 2")
 	assert.Contains(t, stepOf(t, r, scan.StepEnlarge).Title, "brokers 1 and 3")
 }
 
 func TestOutdatedSnapshotShowsNoOtherCopy(t *testing.T) {
-	r := ask(t, answer.Scan{Free: 100 * calc.MiB}, append(fullListings(2), scannedAgo(hour)))
+	r := ask(t, answer.Scan{Free: 100 * units.MiB}, append(fullListings(2), scannedAgo(hour)))
 	assert.NotContains(t, kinds(r), "remove-replicas", "the leader may have failed since")
 	assert.Empty(t, r.Free, "a lower retention frees nothing on a stopped broker")
 }
@@ -70,7 +70,7 @@ func TestNewerOfLogAndSnapshotDecides(t *testing.T) {
 	}
 	assert.Nil(t, ask(t, answer.Scan{Now: now}, files).Failure, "the scan has just run, so the log is in another time zone")
 
-	for age, warnings := range map[calc.Millis]int{hour: 1, 13 * hour: 0} {
+	for age, warnings := range map[units.Millis]int{hour: 1, 13 * hour: 0} {
 		r := ask(t, answer.Scan{}, []inventory.Source{scannedAgo(0), serverLog(2, now-age, noSpace)})
 		assert.Nil(t, r.Failure)
 		assert.Len(t, r.Warnings, warnings)

@@ -3,7 +3,7 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -51,7 +51,7 @@ func (r *Result) processAlerts() (all []brief.Part) {
 		all = append(all, w.Say("no Kafka process was found for %s", brokerNames(brokers)))
 	}
 	if unused != "" {
-		all = append(all, w.Say("no Kafka process and no replica were found for %s", calc.Printable(unused)))
+		all = append(all, w.Say("no Kafka process and no replica were found for %s", core.Printable(unused)))
 	}
 	return all
 }

@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const (
@@ -34,7 +34,7 @@ func TestGuardsNoProcessOnANearlyFullDiskGivesRecoverySteps(t *testing.T) {
 		permille := []int{949, 951, 300 + random.IntN(649), 951 + random.IntN(48)}[i%4]
 		c := healthy
 		c.days = 4 + random.IntN(20)
-		c.capacity = calc.Bytes(c.days) * GiB * 1000 / calc.Bytes(permille)
+		c.capacity = units.Bytes(c.days) * GiB * 1000 / units.Bytes(permille)
 		// In the second, the tools have asked another broker.
 		for _, file := range []string{c.withoutTools(noBroker), withoutProcess(c.file(1))} {
 			b, r, screen := scanOf(t, []string{file})
@@ -110,7 +110,7 @@ func TestGuardsAnUnusedPropertiesFileIsNamed(t *testing.T) {
 func TestGuardsTheRecoveryNamesWhatAStartDeletes(t *testing.T) {
 	t.Parallel()
 	c := healthy
-	c.capacity = calc.Bytes(c.days) * GiB * 100 / 97
+	c.capacity = units.Bytes(c.days) * GiB * 100 / 97
 	file := strings.NewReplacer(
 		"\nlog.dirs=", "\nlog.retention.hours=24\nlog.dirs=", ","+c.config, "",
 		`{"version"`, "All configs for topic orders are:\n  "+c.config+" sensitive=false synonyms={}\n\n"+`{"version"`,

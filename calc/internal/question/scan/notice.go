@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file forecasts a rise of the throughput as if it lasted, although its evidence is too weak for an alarm. That gives the early
@@ -15,9 +15,9 @@ import (
 
 // EarlyNotice says that a volume fills up within the horizon if a change of the traffic lasts. It changes no verdict.
 type EarlyNotice struct {
-	Topic  string      `json:"topic"` // that adds most
-	Change string      `json:"change"`
-	FullIn calc.Millis `json:"full_in_ms"`
+	Topic  string       `json:"topic"` // that adds most
+	Change string       `json:"change"`
+	FullIn units.Millis `json:"full_in_ms"`
 
 	mayBeCopy bool // the rise is probably the copy of a replica
 }
@@ -32,7 +32,7 @@ const (
 )
 
 // reach returns when some sizes, one for each time of the forecast, reach a limit. It is nil if they never do.
-func (m *model) reach(limit calc.Bytes, at func(int) calc.Bytes) *calc.Millis {
+func (m *model) reach(limit units.Bytes, at func(int) units.Bytes) *units.Millis {
 	for i := 1; i < len(m.times); i++ {
 		if at(i) >= limit {
 			return new(m.times[i-1] + scaled(m.times[i]-m.times[i-1], limit-at(i-1), at(i)-at(i-1)))
@@ -42,7 +42,7 @@ func (m *model) reach(limit calc.Bytes, at func(int) calc.Bytes) *calc.Millis {
 }
 
 // room returns the space that the replicas on a volume can use.
-func (v *volume) room() calc.Bytes { return sum(v.replicas, v.usable) }
+func (v *volume) room() units.Bytes { return sum(v.replicas, v.usable) }
 
 // lookFurther adds the risks that have too little evidence for an alarm: the usage if a rise lasts (v.lasting), the early notice for that,
 // the topics whose unseen traffic could fill the volume (v.doubtful), and a batch that could fill it if it did not end (v.batch).
@@ -52,7 +52,7 @@ func (f *forecaster) lookFurther(v *volume) {
 		return
 	}
 	// The volume already has an alarm if its upper end fills it without any guess. The worst case then gives only the earliest time.
-	if full := f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
+	if full := f.reach(v.room(), func(i int) units.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
 		if b := f.batchOn(v); b != nil && b.fullIn < *full/2 {
 			v.batch = b
 		}
@@ -64,10 +64,10 @@ func (f *forecaster) lookFurther(v *volume) {
 	lasting, added := f.ifLasting(v, traffic.Lasting, traffic.Mean, (*level).likely)
 	// lasting is nil if no topic has risen. If the likely usage fills the volume too, that is due to a guessed retention or key count, and
 	// a notice would wrongly blame the rise.
-	if lasting == nil || f.reach(v.room(), func(i int) calc.Bytes { return v.usage[i].likely() }) != nil {
+	if lasting == nil || f.reach(v.room(), func(i int) units.Bytes { return v.usage[i].likely() }) != nil {
 		return
 	}
-	full := f.reach(v.room(), func(i int) calc.Bytes { return lasting[i] })
+	full := f.reach(v.room(), func(i int) units.Bytes { return lasting[i] })
 	if full == nil {
 		return
 	}
@@ -81,9 +81,9 @@ func (f *forecaster) lookFurther(v *volume) {
 }
 
 // additions are what each topic adds to a volume at each time of the forecast.
-type additions map[*topic][]calc.Bytes
+type additions map[*topic][]units.Bytes
 
-func (a additions) at(t *topic, i int) calc.Bytes {
+func (a additions) at(t *topic, i int) units.Bytes {
 	if a[t] == nil {
 		return 0
 	}
@@ -93,7 +93,7 @@ func (a additions) at(t *topic, i int) calc.Bytes {
 // ifLasting returns the usage of a volume on a side of the traffic forecast that is not simulated by default, and what each topic adds to
 // it. It starts from the usage on the side other, which sizeOf returns, and simulates only the topics whose throughput is higher than
 // there. Without such a topic, the result is nil.
-func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(*level) calc.Bytes) ([]calc.Bytes, additions) {
+func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(*level) units.Bytes) ([]units.Bytes, additions) {
 	added := additions{}
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
@@ -103,7 +103,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 				continue
 			}
 			if added[t] == nil {
-				added[t] = make([]calc.Bytes, len(f.times))
+				added[t] = make([]units.Bytes, len(f.times))
 			}
 			log := f.continuation(r, &t.planned)
 			before := log.on(other)
@@ -115,7 +115,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 	if len(added) == 0 {
 		return nil, nil
 	}
-	total := make([]calc.Bytes, len(f.times))
+	total := make([]units.Bytes, len(f.times))
 	for i := range total {
 		total[i] = sizeOf(&v.usage[i])
 		for _, sizes := range added {
@@ -126,7 +126,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 }
 
 // earlyNotice returns the soonest early notice in words, or nil. now is as in [Result.Headline].
-func (r *Result) earlyNotice(now calc.Millis) brief.Part {
+func (r *Result) earlyNotice(now units.Millis) brief.Part {
 	noticed := slices.DeleteFunc(slices.Clone(r.LogDirs), func(d LogDir) bool { return d.EarlyNotice == nil })
 	if len(noticed) == 0 || r.AtRisk { // an alarm says more than a notice
 		return nil

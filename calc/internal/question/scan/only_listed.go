@@ -3,8 +3,8 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file is about a listing of one topic. Whoever pastes it asks why that topic's old records are still there, however small it is.
@@ -17,7 +17,7 @@ func (m *model) isOnlyListed(t *topic) bool {
 
 // expiredByDefault returns the bytes of a listed partition that have expired if its unknown cleanup.policy is Kafka's default. That is
 // enough to explain them. It is no symptom, so no forecast and no deletion rests on it.
-func (p *partition) expiredByDefault() calc.Bytes {
+func (p *partition) expiredByDefault() units.Bytes {
 	c, oldest := &p.topic.today, p.estimate.Oldest
 	retention, _ := c.localTime()
 	if c.policyKnown || !c.timeKnown || !c.log.Delete || retention < 0 || oldest == nil {

@@ -6,10 +6,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file explains the space on a volume that its replicas do not need.
@@ -18,7 +19,7 @@ import (
 func (m *model) spaceFindings(v *volume) (all []Finding) {
 	// Directories such as orders-0.ID-stray, -delete and -future are not among the volume's replicas. They are not foreign files
 	// either, so their size is left out of that finding.
-	var setAside calc.Bytes
+	var setAside units.Bytes
 	for _, d := range v.dirs {
 		byKind := map[string][]snapshot.Entry{}
 		for _, e := range d.Other {
@@ -53,7 +54,7 @@ func (m *model) spaceFindings(v *volume) (all []Finding) {
 
 // notInReplicas returns the finding for the other data on a volume, or nil if its size is normal. setAside is the size
 // of the stray, deleted and future replicas, which is not other data.
-func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
+func (m *model) notInReplicas(v *volume, setAside units.Bytes) *Finding {
 	d, shown := v.dirs[0], v.shownEntries()
 	// Up to 5 % of a volume is normal. Without df's used space (d.Used), the figure is the capacity minus the free space and the
 	// replicas. That includes the file system's reserved blocks, which are another 5 % on ext4.
@@ -70,7 +71,7 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 		return nil
 	case v.total == 0: // without df, only the listed files are known, and they are compared with the replicas
 		outside = sizeOf(shown)
-		normal = max(v.replicas/10, calc.GiB)
+		normal = max(v.replicas/10, units.GiB)
 	// Some replicas are not listed, and would count as other data. du's total of each log directory includes them, and setAside too.
 	case m.isPartial(v) && v.dirTotals() > 0 && d.Used != nil:
 		outside = *d.Used - v.dirTotals()
@@ -122,7 +123,7 @@ func (m *model) notInReplicas(v *volume, setAside calc.Bytes) *Finding {
 	f.entries = sentences(f.entries, largest)
 	f.Evidence = sentences(f.Evidence, largest)
 	if isMostlyOpen && len(open) == 1 { // the headline and the step have its size
-		f.entries = fmt.Sprintf("The deleted file is %s.", calc.Printable(open[0].Path))
+		f.entries = fmt.Sprintf("The deleted file is %s.", core.Printable(open[0].Path))
 	}
 	if step := m.otherDataStep(v, outside); step != nil { // nil unless the input shows most of these files
 		f.Next = sentences(step.Text, step.Note)
@@ -142,7 +143,7 @@ func (m *model) explainOtherData(f *Finding) string {
 	return fmt.Sprintf("Replicas use %s of that disk.", m.units.Size(m.storedOn(f.volume)))
 }
 
-func (m *model) describeBound(most calc.Bytes) string {
+func (m *model) describeBound(most units.Bytes) string {
 	return fmt.Sprintf("Replicas use at most %s, whichever broker this is.", m.units.Size(most))
 }
 
@@ -192,7 +193,7 @@ func (m *model) findRest(b *snapshot.Broker) string {
 }
 
 // hiddenFromDu returns the used space of a volume that du does not find below its mount point, or 0 if no file shows that.
-func (v *volume) hiddenFromDu() calc.Bytes {
+func (v *volume) hiddenFromDu() units.Bytes {
 	d := v.dirs[0]
 	total := totalOf(d.Broker, d.Mount)
 	if total == 0 || d.Used == nil {
@@ -202,7 +203,7 @@ func (v *volume) hiddenFromDu() calc.Bytes {
 }
 
 // storedOn returns the size of the replicas on a volume, including those that only a total of du has.
-func (m *model) storedOn(v *volume) calc.Bytes {
+func (m *model) storedOn(v *volume) units.Bytes {
 	if m.isPartial(v) {
 		return max(v.replicas, v.dirTotals())
 	}
@@ -211,10 +212,10 @@ func (m *model) storedOn(v *volume) calc.Bytes {
 
 // dirTotals returns the size that du shows for the log directories on a volume, or 0 unless it shows all. One that is the whole volume
 // does not count, because df alone names such a directory. Nor does one that is all but empty, which may be a link.
-func (v *volume) dirTotals() (size calc.Bytes) {
+func (v *volume) dirTotals() (size units.Bytes) {
 	for _, d := range v.dirs {
 		total := totalOf(d.Broker, path.Clean(d.Path))
-		mayBeLink := total < calc.MiB && len(d.replicas) == 0
+		mayBeLink := total < units.MiB && len(d.replicas) == 0
 		if mayBeLink || total == 0 || path.Clean(d.Path) == d.Mount {
 			return 0
 		}

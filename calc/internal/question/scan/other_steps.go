@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the steps for data that is not in replicas.
@@ -37,14 +37,14 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 // dataStep is what to do about some data that is not in replicas.
 type dataStep struct {
 	FirstStep
-	frees calc.Bytes // at most
+	frees units.Bytes // at most
 }
 
 // otherDataStep returns the step for the largest kind of other data on a volume, or nil unless the input shows over half of a size.
-func (m *model) otherDataStep(v *volume, size calc.Bytes) *dataStep {
+func (m *model) otherDataStep(v *volume, size units.Bytes) *dataStep {
 	files := m.otherFiles(v)
 	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers), m.closeStep(v)}
-	var shown calc.Bytes
+	var shown units.Bytes
 	for _, step := range steps {
 		shown = sum(shown, step.frees)
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -31,7 +31,7 @@ func (r *Result) aboutOtherVolumes(own *brief.Entry) (only, causes []brief.Part)
 	if readsHealthy && own.Headline.Fact != nil && isNearlyFull(others[0]) {
 		name := m.volumeName(others[0])
 		level := format.Share(others[0].Used, others[0].Size)
-		mount := calc.Printable(others[0].Mount)
+		mount := core.Printable(others[0].Mount)
 		if m.isFromScript(others[0]) { // Kafka writes to it, so it comes first. A long headline would lose a clause.
 			own.Alerts = append(own.Alerts, m.levelAlert(others[0]))
 			causes = append(causes, w.Say("there is no log directory on %s, but Kafka may write its own logs or other files there", mount))
@@ -95,12 +95,12 @@ func (m *model) otherVolumeGaps() []gap.Gap {
 	if m.isFromScript(others[0]) {
 		return []gap.Gap{{
 			Missing: fmt.Sprintf("free space on %s", name), Of: name, About: gap.Usage, Aside: true,
-			Next: gap.Do(fmt.Sprintf("free space on %s, and run collect.sh again", calc.Printable(others[0].Mount))),
+			Next: gap.Do(fmt.Sprintf("free space on %s, and run collect.sh again", core.Printable(others[0].Mount))),
 		}}
 	}
 	return []gap.Gap{{
 		Missing: fmt.Sprintf("proof that Kafka does not write to %s", name), Of: name, About: gap.Usage, Aside: true,
-		Next: gap.Do(fmt.Sprintf("free space on %s, or leave it out of df if Kafka does not use it", calc.Printable(others[0].Mount))),
+		Next: gap.Do(fmt.Sprintf("free space on %s, or leave it out of df if Kafka does not use it", core.Printable(others[0].Mount))),
 	}}
 }
 
@@ -138,9 +138,9 @@ func (m *model) asVolume(v observe.OtherVolume) *volume {
 
 func (m *model) volumeName(v observe.OtherVolume) string {
 	if len(m.Brokers) > 1 { // each broker can have the same mount point
-		return calc.Printable(name(m.Broker(v.Broker), v.Mount))
+		return core.Printable(name(m.Broker(v.Broker), v.Mount))
 	}
-	return calc.Printable(v.Mount)
+	return core.Printable(v.Mount)
 }
 
 // describeOthers returns the sentence for the result of [model.otherVolumes], or "".

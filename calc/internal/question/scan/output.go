@@ -5,19 +5,20 @@ import (
 	"math"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // JSON returns the result as partsize-scan/1.
 func (r *Result) JSON() ([]byte, error) { return format.IndentedJSON(r) }
 
 // ProblemsJSON returns the problems of an input as partsize-scan/1.
-func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error) {
+func ProblemsJSON(problems []*units.FieldError, warnings []string) ([]byte, error) {
 	type problem struct {
 		Key     string `json:"key"`
 		Value   string `json:"value"`
@@ -26,7 +27,7 @@ func ProblemsJSON(problems []*calc.FieldError, warnings []string) ([]byte, error
 	}
 	all := []problem{}
 	for _, p := range problems {
-		all = append(all, problem{p.Key, calc.Printable(p.Value), calc.Printable(p.Problem), p.WayOut()})
+		all = append(all, problem{p.Key, core.Printable(p.Value), core.Printable(p.Problem), p.WayOut()})
 	}
 	return format.IndentedJSON(map[string]any{"format": Format, "problems": all, "warnings": append([]string{}, warnings...)})
 }

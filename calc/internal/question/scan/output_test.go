@@ -19,12 +19,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata")
@@ -111,7 +111,7 @@ func TestEveryJSONFieldIsDocumented(t *testing.T) {
 
 // answerAll asks everything about a file. Any result or error is fine, but no crash and no endless simulation.
 func answerAll(t *testing.T, data []byte) {
-	a, err := answer.Ask(t.Context(), load([]inventory.Source{{Data: data}}), answer.Scan{Free: calc.MiB})
+	a, err := answer.Ask(t.Context(), load([]inventory.Source{{Data: data}}), answer.Scan{Free: units.MiB})
 	for _, format := range []answer.Format{answer.Text, answer.Markdown, answer.JSON} {
 		if err == nil {
 			require.NoError(t, a.Write(io.Discard, format))

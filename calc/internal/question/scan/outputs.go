@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -161,7 +161,7 @@ func (r *Result) outputTable(most int) (t layout.Table) {
 		if o.Detail != "" {
 			state += ": " + o.Detail
 		}
-		t.Rows = append(t.Rows, []string{where, cmp.Or(o.Kind, "text"), calc.Printable(host), calc.Printable(state)})
+		t.Rows = append(t.Rows, []string{where, cmp.Or(o.Kind, "text"), core.Printable(host), core.Printable(state)})
 	}
 	if more := len(r.Outputs) - (len(t.Rows) - 1); more > 0 { // the first row is the header
 		t.More = textfmt.Count(more, "more output", "more outputs")

@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file is about a running reassignment that copies more to a disk than fits there, and its cancellation.
 
 // moveUrgency is how soon a disk must fill up by itself to matter more than such a move.
-const moveUrgency = calc.Day
+const moveUrgency = units.Day
 
 // lackedByMove returns the space that a volume lacks for a running reassignment, if its replicas have the usage u, which may be nil.
 // It counts on no replica that is to leave, because Kafka removes one only after its successor is in sync.
-func (m *model) lackedByMove(v *volume, u usage) calc.Bytes {
+func (m *model) lackedByMove(v *volume, u usage) units.Bytes {
 	if v.total == 0 || v.moved.toReceive == 0 {
 		return 0
 	}
@@ -48,7 +48,7 @@ func (m *model) judgeOverfilled(v *volume, u usage) (Verdict, Period) {
 }
 
 // overfillOf returns the space that a log directory lacks for a running reassignment, if that is the main cause of its alarm. Otherwise it is 0.
-func (m *model) overfillOf(d *LogDir) calc.Bytes {
+func (m *model) overfillOf(d *LogDir) units.Bytes {
 	if d.Verdict != MayFill || d.FullIn != (Period{}) {
 		return 0
 	}
@@ -85,7 +85,7 @@ func (a *adviser) endOverfill() *FirstStep {
 func (m *model) cancellation(v *volume) *FirstStep {
 	var cancelled []advice.Original
 	var kept []string
-	var freed calc.Bytes
+	var freed units.Bytes
 	seen := map[*partition]bool{} // a replica that also changes its log directory has two logs
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {

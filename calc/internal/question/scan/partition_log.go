@@ -3,11 +3,12 @@ package scan
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // drawnParts is [topic.parts] for a log whose segments are drawn. It is large, so that [run.coarsen] keeps the segment size of most logs.
@@ -15,7 +16,7 @@ const drawnParts = 50_000
 
 // PartitionLog returns the log of a topic's largest partition, with the plan that continues it under the settings of a
 // scenario. A partition whose retention is blocked comes first. It returns nil if the files show no more than the scenario.
-func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
+func PartitionLog(r *Result, name string, s core.Scenario) *present.Log {
 	m := r.model
 	i, found := m.TopicIndex(name)
 	if !found {
@@ -46,11 +47,11 @@ func PartitionLog(r *Result, name string, s calc.Scenario) *present.Log {
 	// bytes, so a throughput in records is ignored. A throughput of 0 is ignored too, which is the
 	// cautious side: the drawn log keeps growing as it was observed to.
 	if rate := s.TopicRate(); s.Input().HasThroughput() && !rate.Zero() && !rate.Records() {
-		p.setTopicRate(scaled(estimate.PerDay(rate.Amount()), calc.Day, rate.Per()))
+		p.setTopicRate(scaled(estimate.PerDay(rate.Amount()), units.Day, rate.Per()))
 	}
 	l.Scenario = s
 	l.Outlook = p.outlook(&config, l.Undated)
-	l.Daily = written(p.rate.Mean, calc.Day)
+	l.Daily = written(p.rate.Mean, units.Day)
 	next := (&forecaster{model: m}).continuation(&replica, &config).runOn(traffic.Mean)
 	next.history = history // without what a forecast assumes
 	// If the retention is unknown, no default may delete the segments that the files show.
@@ -104,7 +105,7 @@ func (t *topic) shownPartition() (shown partition, found bool) {
 
 // configUnder returns the topic's config with the settings of a scenario. A cleanup.policy that was inferred from the logs stays, unless
 // the scenario sets one.
-func (t *topic) configUnder(s calc.Scenario) config {
+func (t *topic) configUnder(s core.Scenario) config {
 	c, in := t.today, s.Input()
 	c.log = s.Log()
 	c.broker = s.Broker()
@@ -118,8 +119,8 @@ func (t *topic) configUnder(s calc.Scenario) config {
 }
 
 // withOutlierFirst puts a future record into the oldest segment, if it fits there. Retention would have deleted an earlier one.
-func withOutlierFirst(history []piece, segment calc.Bytes) []piece {
-	var before calc.Bytes
+func withOutlierFirst(history []piece, segment units.Bytes) []piece {
+	var before units.Bytes
 	for i, p := range history[:max(len(history)-1, 0)] {
 		before += p.bytes
 		if before > segment {
@@ -166,7 +167,7 @@ func (p *partition) setTopicRate(rate estimate.PerDay) {
 	case mean == 0: // no share was observed, so all partitions get the same
 		p.rate = share(estimate.Rate{Mean: rate, Low: rate, High: rate, Source: sourceSetting}, 1, estimate.PerDay(len(p.topic.partitions)))
 	// This is the observed throughput again, which an inventory has rounded to whole bytes per second.
-	case rate > 0 && rate == scaled(estimate.PerDay(mean.PerSecond()), calc.Day, calc.Second):
+	case rate > 0 && rate == scaled(estimate.PerDay(mean.PerSecond()), units.Day, units.Second):
 	case rate > mean+mean/1000 || rate < mean-mean/1000: // more than a rounding
 		p.rate = share(p.rate, rate, mean)
 	}

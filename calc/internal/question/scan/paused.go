@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the replicas on which retention does not run. One scan cannot tell when it resumes, so nothing counts as
@@ -21,7 +21,7 @@ import (
 type pause struct {
 	// movesTo is the target of a move between the broker's log directories, or nil. The replica and its copy both have it.
 	movesTo *logDir
-	excess  calc.Bytes // above the size limit, if that is more than Kafka's rules allow
+	excess  units.Bytes // above the size limit, if that is more than Kafka's rules allow
 }
 
 // skipsRetention reports whether retention cannot be relied on to delete anything from a replica.
@@ -119,7 +119,7 @@ func (p *partition) catchesUp(r *replica) bool {
 // retention checks. One check may be late.
 //
 // Kafka: UnifiedLog.deleteRetentionSizeBreachedSegments.
-func (m *model) allowedExcess(r *replica) calc.Bytes {
+func (m *model) allowedExcess(r *replica) units.Bytes {
 	c := &r.partition.topic.today
 	segment := r.largestSegment()
 	period := sum(c.broker.RetentionCheckInterval, c.broker.RetentionCheckInterval, scanDuration)
@@ -131,7 +131,7 @@ func (m *model) allowedExcess(r *replica) calc.Bytes {
 }
 
 // largestSegment returns the most that the oldest segment of a replica can use.
-func (r *replica) largestSegment() calc.Bytes {
+func (r *replica) largestSegment() units.Bytes {
 	c := &r.partition.topic.today
 	switch {
 	case len(r.Segments) > 0:
@@ -145,11 +145,11 @@ func (r *replica) largestSegment() calc.Bytes {
 func (p *partition) hasUnmeasuredRate() bool { return !p.rate.Known() || p.assumesSteadyState() }
 
 // fastestPartition stands in for a throughput that nobody has measured or specified.
-const fastestPartition = estimate.PerDay(50*calc.MiB) * estimate.PerDay(calc.Day/calc.Second)
+const fastestPartition = estimate.PerDay(50*units.MiB) * estimate.PerDay(units.Day/units.Second)
 
 // mostWritten returns the most that a replica has received in the last period. Look-ups and segment dates show a burst
 // that an average hides.
-func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
+func (m *model) mostWritten(r *replica, period units.Millis) units.Bytes {
 	p := r.partition
 	rate := max(p.peakRate(), p.estimate.Throughput.High)
 	if p.hasUnmeasuredRate() {
@@ -164,7 +164,7 @@ func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 	if isScanned && (isYoung || hasHistory) {
 		most = max(most, p.bytesFrom(p.olderUpTo(m.observedAt(p)-period)))
 	}
-	var listed calc.Bytes
+	var listed units.Bytes
 	for _, s := range r.Segments {
 		// A segment that was written within the period counts in full.
 		if s.Modified > 0 && r.ListedAt-s.Modified <= period {
@@ -176,7 +176,7 @@ func (m *model) mostWritten(r *replica, period calc.Millis) calc.Bytes {
 
 // withoutRetention adapts the usage of a log on which retention does not run. It may resume at once, so the lower bound stays.
 // The log keeps its size, and further growth is a guess.
-func (f *forecaster) withoutRetention(p *partition, size calc.Bytes) {
+func (f *forecaster) withoutRetention(p *partition, size units.Bytes) {
 	_, rate := f.widened(p.topic, p.rate)
 	for i := range f.usage {
 		l := &f.usage[i]

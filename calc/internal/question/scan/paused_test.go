@@ -8,15 +8,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // copiedTo starts a move of the first replica of partition 0 to another log directory.
-func copiedTo(dir int32, size calc.Bytes) func(*snapshot.Partition) {
+func copiedTo(dir int32, size units.Bytes) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		if p.ID == 0 {
 			p.Logs = append(p.Logs, snapshot.Log{Broker: p.Logs[0].Broker, Dir: dir, Bytes: size, Future: true})
@@ -71,10 +71,10 @@ func TestAMoveAffectsOnlyItsBroker(t *testing.T) {
 	for _, d := range c.scan(t, "t:retention.bytes=2GB").LogDirs {
 		if *d.Broker == 2 {
 			assert.Equal(t, scan.Fits, d.Verdict, d.Name)
-			assert.Less(t, *d.PeakHigh, calc.Bytes(12e9), d.Name)
+			assert.Less(t, *d.PeakHigh, units.Bytes(12e9), d.Name)
 		} else {
 			assert.Equal(t, scan.Unknown, d.Verdict, d.Name)
-			assert.GreaterOrEqual(t, d.Series.High[len(d.Series.High)-1], calc.Bytes(60e9), d.Name)
+			assert.GreaterOrEqual(t, d.Series.High[len(d.Series.High)-1], units.Bytes(60e9), d.Name)
 		}
 	}
 }
@@ -83,11 +83,11 @@ func TestAMoveAffectsOnlyItsBroker(t *testing.T) {
 func TestOnlyAnImpossibleSizeExceedsTheLimit(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 5))
 	for range 12 {
-		rate, segment := calc.Bytes(1000)<<random.IntN(15), calc.MiB<<random.IntN(11)
+		rate, segment := units.Bytes(1000)<<random.IntN(15), units.MiB<<random.IntN(11)
 		allowed := segment + rate*300
-		age := hour * calc.Millis(10+random.IntN(100))
-		size := rate * calc.Bytes(age/calc.Second)
-		for excess, want := range map[calc.Bytes][]string{allowed: nil, 4*allowed + size/10: {"above-size-limit t"}} {
+		age := hour * units.Millis(10+random.IntN(100))
+		size := rate * units.Bytes(age/units.Second)
+		for excess, want := range map[units.Bytes][]string{allowed: nil, 4*allowed + size/10: {"above-size-limit t"}} {
 			if excess >= size {
 				continue
 			}

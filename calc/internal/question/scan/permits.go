@@ -3,7 +3,6 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -13,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/throttle"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file gives package permit the facts that its rules need.
@@ -52,7 +52,7 @@ func (m *model) newLedger() *permit.Ledger {
 }
 
 // catchingUp returns what the replicas on a volume have yet to copy, because they are being moved or are out of sync.
-func (v *volume) catchingUp() (size calc.Bytes) {
+func (v *volume) catchingUp() (size units.Bytes) {
 	for _, d := range v.dirs {
 		for _, r := range d.replicas {
 			p := r.partition
@@ -111,7 +111,7 @@ func (m *model) permitOf(mv move) permit.Move {
 
 // traffic returns what decides how fast a partition is copied.
 func (p *partition) traffic() permit.Traffic {
-	mean := calc.ByteRate(p.rate.Mean.PerSecond())
+	mean := units.ByteRate(p.rate.Mean.PerSecond())
 	t := permit.Traffic{Leader: p.Leader}
 	if p.estimated {
 		t.Writes = throttle.Inferred(mean)
@@ -125,7 +125,7 @@ func (p *partition) traffic() permit.Traffic {
 }
 
 // planOf returns the reassignment of a ledger, without its partitions. forecast is as in [permit.Ledger.FullIn].
-func (m *model) planOf(ledger *permit.Ledger, forecast calc.Millis) advice.Plan {
+func (m *model) planOf(ledger *permit.Ledger, forecast units.Millis) advice.Plan {
 	plan := m.planWith(ledger.Precautions())
 	plan.Load, plan.FullIn = ledger.Load(), ledger.FullIn(forecast)
 	return plan

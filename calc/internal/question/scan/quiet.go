@@ -4,8 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // excuseQuiet gives a volume its forecast if its topics without a measured throughput cannot change the verdict. Each must be quiet and
@@ -64,25 +65,25 @@ func (t *topic) keepsCompacting() bool {
 }
 
 // quietAssumptions names the topics that [model.excuseQuiet] has left out.
-func (m *model) quietAssumptions() []calc.Assumption {
+func (m *model) quietAssumptions() []core.Assumption {
 	list := m.topicsWhere(func(t *topic) bool {
 		return slices.ContainsFunc(m.volumes, func(v *volume) bool { return slices.Contains(v.quiet, t.Name) })
 	})
 	if list == "" {
 		return nil
 	}
-	return []calc.Assumption{{Key: "topic.produce", Why: brief.Words{}.Sentences(brief.QuietTopics(list))}}
+	return []core.Assumption{{Key: "topic.produce", Why: brief.Words{}.Sentences(brief.QuietTopics(list))}}
 }
 
 // QuietGrowth returns the most that some topics can add to one log directory. ok is false unless all are quiet and compacted.
-func (l *Logs) QuietGrowth(names []string, horizon calc.Millis) (total calc.Bytes, ok bool) {
+func (l *Logs) QuietGrowth(names []string, horizon units.Millis) (total units.Bytes, ok bool) {
 	if m := l.model(); m != nil {
 		return m.quietGrowth(names, horizon)
 	}
 	return 0, false
 }
 
-func (m *model) quietGrowth(names []string, horizon calc.Millis) (total calc.Bytes, ok bool) {
+func (m *model) quietGrowth(names []string, horizon units.Millis) (total units.Bytes, ok bool) {
 	for _, name := range names {
 		most, quiet := m.QuietGrowth(name, horizon)
 		if i, _ := m.TopicIndex(name); !quiet || !m.topics[i].keepsCompacting() {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file orders the steps after a failure. Restarts and producers stop first. Then come the ways that lose nothing, and
@@ -157,7 +157,7 @@ func (o *outage) allStopped() bool {
 	return o.failed != nil && o.serving == nil && !slices.ContainsFunc(o.failed, func(b *snapshot.Broker) bool { return !o.hasEnded(b) })
 }
 
-func (o *outage) largestRoom(dirs []place) (largest calc.Bytes) {
+func (o *outage) largestRoom(dirs []place) (largest units.Bytes) {
 	for _, d := range dirs {
 		largest = max(largest, o.roomSize(o.roomAt(d, nil)))
 	}
@@ -293,7 +293,7 @@ func (o *outage) stop(brokers []*snapshot.Broker) Step {
 }
 
 // checkRoom returns the step that checks that each of dirs has at least size free.
-func (o *outage) checkRoom(dirs []place, size calc.Bytes) Step {
+func (o *outage) checkRoom(dirs []place, size units.Bytes) Step {
 	title := fmt.Sprintf("Check that %s is free in %s", o.units.Size(size), placeList(dirs))
 	step := newStep(StepCheckRoom, title, o.on.shell())
 	if slices.ContainsFunc(dirs, func(d place) bool { return o.roomAt(d, nil).copies > 0 }) {

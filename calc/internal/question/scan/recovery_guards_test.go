@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // These tests are about which files the recovery of a full broker removes or moves.
@@ -21,15 +21,15 @@ import (
 const notCompacted = "orders:cleanup.policy=delete"
 
 // fullOf lists a full /data/a on broker 1. Each partition of orders has segments of some sizes.
-func fullOf(partitions ...[]calc.Bytes) inventory.Source {
-	var used calc.Bytes
+func fullOf(partitions ...[]units.Bytes) inventory.Source {
+	var used units.Bytes
 	for _, size := range slices.Concat(partitions...) {
 		used += size
 	}
 	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 0, 0)+
 		fmt.Sprintf("\nFilesystem 1B-blocks Used Available Use%% Mounted on\n/dev/sdb %[1]d %[1]d 0 100%% /data/a\n", int64(used)))
 	for id, sizes := range partitions {
-		files := map[string]calc.Bytes{}
+		files := map[string]units.Bytes{}
 		for i, size := range sizes {
 			files[fmt.Sprintf("%020d.log", 1_000_000*(i+1))] = size
 		}
@@ -48,13 +48,13 @@ func cutsOf(r *scan.Result) (cuts []string) {
 
 func TestGuardsTheLastResortDeletesNoMoreThanItMust(t *testing.T) {
 	t.Parallel()
-	large, small := []calc.Bytes{1e9, 1e9, 1e9, 1e9, 1e9}, []calc.Bytes{1e9, 1e9}
+	large, small := []units.Bytes{1e9, 1e9, 1e9, 1e9, 1e9}, []units.Bytes{1e9, 1e9}
 	for name, c := range map[string]struct {
 		listing inventory.Source
 		want    string
 	}{
 		"a small replica keeps its records":          {fullOf(large, small), "/data/a/orders-0 3000000"},
-		"a large segment makes a small one needless": {fullOf([]calc.Bytes{1e8, 3e9}, []calc.Bytes{2e9, 1e9}), "/data/a/orders-1 2000000"},
+		"a large segment makes a small one needless": {fullOf([]units.Bytes{1e8, 3e9}, []units.Bytes{2e9, 1e9}), "/data/a/orders-1 2000000"},
 	} {
 		assert.Equal(t, []string{c.want}, cutsOf(ask(t, answer.Scan{Free: 1.5e9}, []inventory.Source{c.listing}, notCompacted)), name)
 	}
@@ -97,7 +97,7 @@ func TestGuardsNoFollowerIsRemovedThatIsAheadOfItsLeader(t *testing.T) {
 	t.Parallel()
 	for base, removes := range map[int]bool{11_000_000: true, 11_500_000: false} {
 		c, listing := failedCluster(2, 1, "")
-		listing = withLines(listing, "/data/a/orders-0", map[string]calc.Bytes{fmt.Sprintf("%020d.log", base): 1000})
+		listing = withLines(listing, "/data/a/orders-0", map[string]units.Bytes{fmt.Sprintf("%020d.log", base): 1000})
 		assert.Equal(t, removes, strings.Contains(commandsOf(askToFree(t, 1e9, c, listing)), "rm -r /data/a/orders-0"), base)
 	}
 	g := guard(failedCluster(2, 1, ""))
@@ -113,7 +113,7 @@ func TestGuardsNoMoreFollowersAreGivenUpThanNeeded(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(stepOf(t, r, scan.StepRemoveReplicas).Commands[0], "/data/a/orders-"))
 	assert.Contains(t, stepOf(t, r, scan.StepDropFollowers).Text, "falls to 1")
 
-	deleted := withLines(listing, "/data/a/orders-0", map[string]calc.Bytes{"00000000000000000000.log.deleted": 6e9})
+	deleted := withLines(listing, "/data/a/orders-0", map[string]units.Bytes{"00000000000000000000.log.deleted": 6e9})
 	deleted.Data = []byte(strings.Replace(string(deleted.Data), "8000004096 8000000000", "14000004096 14000000000", 1))
 	c, _ = manyReplicas(3, 4, "")
 	r = askToFree(t, 1e9, c, deleted)
@@ -136,7 +136,7 @@ func TestGuardsAMovedReplicaIsNotAlsoGivenUp(t *testing.T) {
 func TestGuardsOnlyAFollowerThatFreesSpaceIsGivenUp(t *testing.T) {
 	t.Parallel()
 	c, _ := manyReplicas(2, 4, "")
-	r := askToFree(t, 3e9, c, fullOf([]calc.Bytes{1e9, 1e9}, []calc.Bytes{2e8}, []calc.Bytes{1000}, []calc.Bytes{0}))
+	r := askToFree(t, 3e9, c, fullOf([]units.Bytes{1e9, 1e9}, []units.Bytes{2e8}, []units.Bytes{1000}, []units.Bytes{0}))
 	assert.Contains(t, stepOf(t, r, scan.StepRemoveReplicas).Commands[0], "rm -r /data/a/orders-0 /data/a/orders-1)")
 }
 
@@ -152,7 +152,7 @@ func TestGuardsTwoFullVolumesShareNoDestination(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(commandsOf(r), " mv "), commandsOf(r))
 	assert.Empty(t, cutsOf(r))
 
-	for name, capacity := range map[string]calc.Bytes{"the second has not failed": 9.08e9, "nothing shows its free space": 0} {
+	for name, capacity := range map[string]units.Bytes{"the second has not failed": 9.08e9, "nothing shows its free space": 0} {
 		r = free(listed("/data/a", "orders-0", 9, 9e9) + "\n" + listed("/data/b", "orders-1", 9, capacity))
 		assert.Equal(t, []string{"/data/a/orders-0 3000000"}, cutsOf(r), name)
 		assert.Equal(t, "/data/a on broker 1", r.Target.Name, name)
@@ -176,8 +176,8 @@ func TestGuardsNoFileOfTheLastRunningBrokerIsRemoved(t *testing.T) {
 		c, listing := failedCluster(2, 1, needsBoth)
 		c.capacity = 0
 		c.Brokers[1].LogDirs = append(c.Brokers[1].LogDirs,
-			snapshot.LogDir{Path: "/data/b", Error: failure, Total: new(calc.Bytes(9e9 + 500_000)), Usable: new(calc.Bytes(500_000))})
-		c.add(topic{name: "events", rate: 1e5, age: 90_000 * calc.Second})
+			snapshot.LogDir{Path: "/data/b", Error: failure, Total: new(units.Bytes(9e9 + 500_000)), Usable: new(units.Bytes(500_000))})
+		c.add(topic{name: "events", rate: 1e5, age: 90_000 * units.Second})
 		if failure != "" {
 			c.Topics[1].Partitions[0].Logs = nil
 		} else {
@@ -208,7 +208,7 @@ func TestGuardsOtherFilesAreMovedOnlyWithTheirCautions(t *testing.T) {
 	listing := pastedText("broker-1.txt", listed("/data/a", "orders-0", 9, 0)+
 		"\nFilesystem 1B-blocks Used Available Use% Mounted on\n/dev/sdb 12000000000 12000000000 0 100% /data\n"+
 		"$ du -sb /data/*\n9000000000\t/data/a\n3000000000\t/data/unknown\n")
-	for _, size := range []calc.Bytes{0, 1e9} {
+	for _, size := range []units.Bytes{0, 1e9} {
 		step := stepOf(t, ask(t, answer.Scan{Free: size}, []inventory.Source{listing}), scan.StepMoveOtherFiles)
 		assert.Contains(t, strings.Join(step.Commands, " "), "/data/unknown -name meta.properties", "it may be another broker's")
 		assert.Contains(t, step.Text, "Check who else uses them")
@@ -255,7 +255,7 @@ func TestGuardsATwinOnAnotherHostBlocksNoRecovery(t *testing.T) {
 	checkGuards(t, func() *guarded {
 		g := guard(failedCluster(2, 1, ""))
 		g.capacity = 0
-		g.Brokers[1].LogDirs[0].Total, g.Brokers[1].LogDirs[0].Usable = new(calc.Bytes(9e9+389_120)), new(calc.Bytes(389_120))
+		g.Brokers[1].LogDirs[0].Total, g.Brokers[1].LogDirs[0].Usable = new(units.Bytes(9e9+389_120)), new(units.Bytes(389_120))
 		return g
 	}, func(t *testing.T, g *guarded) bool {
 		r := ask(t, answer.Scan{Free: 1e9, On: "1:/data/a"}, append(g.files, g.file()))
@@ -264,7 +264,7 @@ func TestGuardsATwinOnAnotherHostBlocksNoRecovery(t *testing.T) {
 		"other free space": func(g *guarded) { *g.Brokers[1].LogDirs[0].Usable = 1e8 },
 		"another path":     func(g *guarded) { g.Brokers[1].LogDirs[0].Path = "/data/b" },
 		"other replicas": func(g *guarded) {
-			g.files[0] = withLines(g.files[0], "/data/a/events-0", map[string]calc.Bytes{"00000000000000000000.log": 1000})
+			g.files[0] = withLines(g.files[0], "/data/a/events-0", map[string]units.Bytes{"00000000000000000000.log": 1000})
 			g.add(topic{name: "events", rate: 1, age: day, edit: func(p *snapshot.Partition) { p.Replicas[0], p.Logs = 1, nil }})
 		},
 		"its own listing": func(g *guarded) { g.addFile("broker-2.txt", "node.id=2\n"+string(g.files[0].Data)) },
@@ -286,7 +286,7 @@ func TestGuardsNoRecoveryWaitsForACopyThatCannotHelp(t *testing.T) {
 		"Filesystem", "# no Kafka process was found with the properties file\nFilesystem").Replace(string(stoppedFile("", "").Data))
 	for name, files := range map[string][]inventory.Source{
 		"the other copy is a leftover": {listing, topics, pastedText("broker-2.txt", "node.id=2\n"+listed("/data/a", "orders-0", 9, 100e9))},
-		"this copy is a leftover":      {withLines(listing, "/data/a/events-0", map[string]calc.Bytes{"00000000000000000000.log": 5e6}), topics},
+		"this copy is a leftover":      {withLines(listing, "/data/a/events-0", map[string]units.Bytes{"00000000000000000000.log": 5e6}), topics},
 		"the other broker has stopped": {listing, pastedText("collected-2.txt", stopped)},
 	} {
 		r := ask(t, answer.Scan{Free: 1.5e9, On: "1"}, files, notCompacted)

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file turns the plans for all log directories that lack room into one sequence of steps.
@@ -60,7 +60,7 @@ func (o *outage) stops(b *snapshot.Broker) bool {
 // that any of them needs.
 func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 	var dirs []place
-	var goal, missed calc.Bytes
+	var goal, missed units.Bytes
 	var next string
 	for _, p := range o.plans {
 		if !selects(p) {
@@ -124,13 +124,13 @@ func (o *outage) addOfAll(stepsOf func(*plan) []Step) {
 
 // checkPlans adds the checks that follow the plans. Volumes that are enlarged together, or that need the same room, share one.
 func (o *outage) checkPlans() {
-	var enlarged calc.Bytes
+	var enlarged units.Bytes
 	for _, p := range o.plans {
 		if !p.isEnough() {
 			enlarged = max(enlarged, p.left())
 		}
 	}
-	bySize := map[calc.Bytes][]place{}
+	bySize := map[units.Bytes][]place{}
 	for _, p := range o.plans {
 		switch {
 		case p.gone != nil: // it takes replicas away, so its check depends on whether the user has done that

@@ -12,24 +12,24 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // listed returns the output of ls for a replica with segments of 1 GB, one per hour, and of df if there is a capacity.
-func listed(dir, replica string, segments int, capacity calc.Bytes) string {
-	line := func(size int, age calc.Millis, name string) string {
+func listed(dir, replica string, segments int, capacity units.Bytes) string {
+	line := func(size int, age units.Millis, name string) string {
 		return fmt.Sprintf("-rw-r--r-- 1 kafka kafka %d %s +0000 %s\n", size,
 			time.UnixMilli(int64(now-age)).UTC().Format("2006-01-02 15:04:05.000000000"), name)
 	}
 	text := dir + ":\n" + line(9, 0, "replication-offset-checkpoint") + "\n" + dir + "/" + replica + ":\n"
 	for i := range segments {
-		text += line(1e9, calc.Millis(segments-1-i)*hour, fmt.Sprintf("%020d.log", 1_000_000*(i+1)))
+		text += line(1e9, units.Millis(segments-1-i)*hour, fmt.Sprintf("%020d.log", 1_000_000*(i+1)))
 	}
-	if used := calc.Bytes(segments) * 1e9; capacity > 0 {
+	if used := units.Bytes(segments) * 1e9; capacity > 0 {
 		text += fmt.Sprintf("\nFilesystem 1B-blocks Used Available Use%% Mounted on\n/dev/sdb %d %d %d %d%% %s\n",
 			capacity, used, capacity-used, 100*used/capacity, dir)
 	}
@@ -38,7 +38,7 @@ func listed(dir, replica string, segments int, capacity calc.Bytes) string {
 
 // failedCluster has a topic with 10 GB per replica. The 9 GB of /data/a on broker 1 have filled up.
 func failedCluster(brokers, dirs int, config string) (*cluster, inventory.Source) {
-	c := newCluster(brokers, dirs, TiB).add(topic{name: "orders", replicas: 2, rate: 1e5, age: 100_000 * calc.Second, config: config})
+	c := newCluster(brokers, dirs, TiB).add(topic{name: "orders", replicas: 2, rate: 1e5, age: 100_000 * units.Second, config: config})
 	p := &c.Topics[0].Partitions[0]
 	p.Leader, p.ISR, p.Logs = new(int32(2)), []int32{2}, p.Logs[1:]
 	if c.Brokers[0].LogDirs[0].Error = "KAFKA_STORAGE_ERROR"; dirs == 1 {
@@ -71,13 +71,13 @@ func commandsOf(r *scan.Result) string {
 	return strings.Join(all, "\n")
 }
 
-func askToFree(t *testing.T, size calc.Bytes, c *cluster, listing inventory.Source) *scan.Result {
+func askToFree(t *testing.T, size units.Bytes, c *cluster, listing inventory.Source) *scan.Result {
 	t.Helper()
 	return ask(t, answer.Scan{Free: size}, []inventory.Source{c.file(), listing})
 }
 
 // withLines adds the output of ls for some files to a listing, after a heading.
-func withLines(listing inventory.Source, heading string, sizes map[string]calc.Bytes) inventory.Source {
+func withLines(listing inventory.Source, heading string, sizes map[string]units.Bytes) inventory.Source {
 	lines := heading + ":\n"
 	for _, name := range slices.Sorted(maps.Keys(sizes)) {
 		lines += fmt.Sprintf("-rw-r--r-- 1 kafka kafka %d 2026-10-13 01:00:00.000000000 +0000 %s\n", int64(sizes[name]), name)
@@ -102,7 +102,7 @@ func TestRecoverySteps(t *testing.T) {
 		brokers, dirs int
 		config        string
 		listing       bool
-		free          calc.Bytes
+		free          units.Bytes
 		kinds         string
 		command       string
 	}{
@@ -174,26 +174,26 @@ func TestDeletedSegmentsAreStated(t *testing.T) {
 
 func TestDeletionCoversOnlyWhatOtherWaysLack(t *testing.T) {
 	c, listing := failedCluster(2, 1, needsBoth)
-	deleted := withLines(listing, "/data/a/orders-0", map[string]calc.Bytes{"00000000000000000000.log.deleted": 1e9})
+	deleted := withLines(listing, "/data/a/orders-0", map[string]units.Bytes{"00000000000000000000.log.deleted": 1e9})
 	r := askToFree(t, 1.5e9, c, deleted)
 	assert.Contains(t, kinds(r), "remove-deleted-files copy-log-directory delete-segments")
 	assert.Contains(t, stepOf(t, r, scan.StepDeleteSegments).Text, "before offset 3000000")
 
-	r = askToFree(t, 1.5e9, c, withLines(deleted, "/data/a", map[string]calc.Bytes{"java_pid7.hprof": 2e9}))
+	r = askToFree(t, 1.5e9, c, withLines(deleted, "/data/a", map[string]units.Bytes{"java_pid7.hprof": 2e9}))
 	assert.NotContains(t, kinds(r), "delete-segments")
 	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "java_pid7.hprof (2 GB)")
 	assert.NotContains(t, commandsOf(r), "hprof")
 
 	beside := inventory.Source{Name: listing.Name, Data: regexp.MustCompile(`(?m)% /data/a$`).ReplaceAll(listing.Data, []byte("% /data"))}
-	r = askToFree(t, 1.5e9, c, withLines(beside, "/data/logs", map[string]calc.Bytes{"server.log.1": 3e9}))
+	r = askToFree(t, 1.5e9, c, withLines(beside, "/data/logs", map[string]units.Bytes{"server.log.1": 3e9}))
 	assert.NotContains(t, kinds(r), "delete-segments")
 	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "/data/logs/server.log.1 (3 GB)")
 
-	r = askToFree(t, 1.5e9, c, withLines(listing, "/data/a/old-0.0123abcd-delete", map[string]calc.Bytes{"00000000000000000000.log": 3e9}))
+	r = askToFree(t, 1.5e9, c, withLines(listing, "/data/a/old-0.0123abcd-delete", map[string]units.Bytes{"00000000000000000000.log": 3e9}))
 	assert.NotContains(t, kinds(r), "delete-segments")
 	assert.Contains(t, commandsOf(r), "rm -r /data/a/old-0.0123abcd-delete")
 
-	r = askToFree(t, 1.5e9, c, withLines(listing, "/data/a/old-0.0123abcd-stray", map[string]calc.Bytes{"00000000000000000000.log": 3e9}))
+	r = askToFree(t, 1.5e9, c, withLines(listing, "/data/a/old-0.0123abcd-stray", map[string]units.Bytes{"00000000000000000000.log": 3e9}))
 	assert.Contains(t, stepOf(t, r, scan.StepMoveOtherFiles).Text, "may be the only copy")
 	assert.NotContains(t, commandsOf(r), "stray")
 }
@@ -215,10 +215,10 @@ func TestEarlierDeletionIsNotMissed(t *testing.T) {
 }
 
 func TestRoomGrowsWithTheReplicas(t *testing.T) {
-	reserve := func(replicas int) calc.Bytes {
-		listing := inventory.Source{Name: "broker-1.txt", Data: []byte("node.id=1\n" + listed("/data/a", "orders-0", 9, 9e9+2*calc.MiB))}
+	reserve := func(replicas int) units.Bytes {
+		listing := inventory.Source{Name: "broker-1.txt", Data: []byte("node.id=1\n" + listed("/data/a", "orders-0", 9, 9e9+2*units.MiB))}
 		for id := 1; id < replicas; id++ {
-			listing = withLines(listing, fmt.Sprint("/data/a/orders-", id), map[string]calc.Bytes{"00000000000000000000.log": 0})
+			listing = withLines(listing, fmt.Sprint("/data/a/orders-", id), map[string]units.Bytes{"00000000000000000000.log": 0})
 		}
 		c, _ := failedCluster(2, 1, "")
 		r := ask(t, answer.Scan{}, []inventory.Source{c.file(), listing})
@@ -226,7 +226,7 @@ func TestRoomGrowsWithTheReplicas(t *testing.T) {
 		i := slices.IndexFunc(r.LogDirs, func(d scan.LogDir) bool { return d.Reserve != nil })
 		return *r.LogDirs[i].Reserve
 	}
-	assert.Equal(t, 100*calc.MiB, reserve(401)-reserve(1))
+	assert.Equal(t, 100*units.MiB, reserve(401)-reserve(1))
 }
 
 func TestOnlyBrokerIsDown(t *testing.T) {
@@ -259,7 +259,7 @@ func TestOnlyTodaysConfigPermitsADeletion(t *testing.T) {
 		"compacted since":        {[]string{fmt.Sprintf(described, "cleanup.policy=compact"), fmt.Sprintf(created, "cleanup.policy=delete")}, false},
 		"described by the tools": {[]string{fmt.Sprintf(described, "segment.bytes=1000000000")}, true},
 	} {
-		for _, capacity := range []calc.Bytes{9e9, 20e9} { // stopped, and running
+		for _, capacity := range []units.Bytes{9e9, 20e9} { // stopped, and running
 			files := []inventory.Source{
 				{Name: "broker-1.txt", Data: []byte(listed("/data/a", "orders-0", 9, capacity))},
 				{Name: "server.properties", Data: []byte("log.dirs=/data/a\nlog.retention.hours=168\n")},
@@ -275,7 +275,7 @@ func TestOnlyTodaysConfigPermitsADeletion(t *testing.T) {
 
 func TestInterruptedCleaning(t *testing.T) {
 	_, listing := failedCluster(2, 1, "")
-	listing = withLines(listing, "/data/a/orders-0", map[string]calc.Bytes{"00000000000001000000.log.cleaned": 3e8})
+	listing = withLines(listing, "/data/a/orders-0", map[string]units.Bytes{"00000000000001000000.log.cleaned": 3e8})
 	r := ask(t, answer.Scan{Free: 1e8}, []inventory.Source{listing}, "orders:cleanup.policy=delete")
 	assert.Contains(t, stepOf(t, r, scan.StepCheckRoom).Title, "7.8 GB", "the closed segments and the reserve, less the unfinished copy")
 	assert.NotContains(t, kinds(r), "delete-segments", "the file refutes the stated policy")
@@ -528,7 +528,7 @@ func TestFailedWriteInABrokersLog(t *testing.T) {
 	with := func(log string, others ...inventory.Source) *scan.Result {
 		return ask(t, answer.Scan{}, append(others, inventory.Source{Name: "server.log", Data: []byte(log)}))
 	}
-	withFree := func(free calc.Bytes) inventory.Source {
+	withFree := func(free units.Bytes) inventory.Source {
 		return inventory.Source{Name: "broker-1.txt", Data: []byte(listed("/data/a", "orders-0", 9, 9e9+free))}
 	}
 	r := with(failed)

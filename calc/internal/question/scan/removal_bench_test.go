@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // BenchmarkRemoveBrokers compares and exports the same change. The export should take at most 1.5 times as long, in under 500 MB. Run
@@ -15,7 +15,7 @@ func BenchmarkRemoveBrokers(b *testing.B) {
 	files := large(60, 1000, 12)
 	change := func() answer.Change {
 		today := answer.Load(answer.Input{Files: files})
-		return answer.Change{Before: today, After: today.With(nil, calc.Pair{Key: "brokers", Value: "57"})}
+		return answer.Change{Before: today, After: today.With(nil, core.Pair{Key: "brokers", Value: "57"})}
 	}
 	b.Run("compare", func(b *testing.B) {
 		for b.Loop() {

@@ -5,9 +5,10 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // forecaster simulates replicas. It keeps the last result, which the other replicas of a partition share.
@@ -24,7 +25,7 @@ type forecaster struct {
 
 // shape is what the logs of small topics must have in common to share a simulation. Its numbers are rounded.
 type shape struct {
-	past                       calc.LogConfig
+	past                       sim.LogConfig
 	config                     config
 	margin, repeat             bool
 	size, age, span, low, high int
@@ -33,7 +34,7 @@ type shape struct {
 
 // sample is the forecast for the first log of a shape.
 type sample struct {
-	size  calc.Bytes
+	size  units.Bytes
 	usage usage
 }
 
@@ -59,7 +60,7 @@ func (f *forecaster) usageOf(r *replica, c *config) usage {
 	next := f.continuation(r, c)
 	key, shared := f.shapeOf(r, c)
 	if s := f.shapes[key]; shared && s != nil { // a log of 110 MB gets the forecast for a similar one of 100 MB, times 1.1
-		own := func(b calc.Bytes) calc.Bytes { return scaled(b, next.size, s.size) }
+		own := func(b units.Bytes) units.Bytes { return scaled(b, next.size, s.size) }
 		for i, l := range s.usage {
 			u[i] = level{own(l.low), own(l.mean), own(l.high), own(l.meanCopy), own(l.highCopy), own(l.guess)}
 		}
@@ -100,7 +101,7 @@ func (f *forecaster) combine(next *continuation) {
 	if !f.noHigh {
 		high = next.on(traffic.High)
 	}
-	var low []calc.Bytes
+	var low []units.Bytes
 	if !f.noLow {
 		low = next.on(traffic.Low).size
 	}
@@ -128,7 +129,7 @@ func (f *forecaster) combine(next *continuation) {
 
 // markGuess adapts the usage of a log whose retention is unknown. Retention may stop its growth at any time, so the lower
 // bound does not grow. Growth for as long again as the log took to reach its size is likely, and the rest is a guess.
-func (f *forecaster) markGuess(size calc.Bytes, age calc.Millis) {
+func (f *forecaster) markGuess(size units.Bytes, age units.Millis) {
 	likely := size
 	for i := range f.usage {
 		l := &f.usage[i]

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -169,7 +169,7 @@ func (r *Result) withBrokerChoice(request *Request) *Request {
 	d := r.LogDirs[i]
 	file := d.at.broker.Listing
 	line := fmt.Sprintf("Put a line such as node.id=%d above its output.", observe.Likeliest(file, d.Candidates))
-	request = request.with(gap.Advise(line), fmt.Sprintf("Which broker has %s?", calc.Printable(d.Name)))
+	request = request.with(gap.Advise(line), fmt.Sprintf("Which broker has %s?", core.Printable(d.Name)))
 	request.File = file
 	request.Brokers = d.Candidates
 	return request

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
@@ -24,15 +24,15 @@ import (
 type scripted struct {
 	topic    string
 	dir      string
-	days     int        // of data
-	config   string     // the topic's retention
-	capacity calc.Bytes // of each disk
+	days     int         // of data
+	config   string      // the topic's retention
+	capacity units.Bytes // of each disk
 }
 
 var healthy = scripted{topic: "orders", dir: "/data/kafka", days: 8, config: "retention.ms=604800000", capacity: 30 * GiB}
 
 func (c scripted) df() string {
-	used := calc.Bytes(c.days) * GiB
+	used := units.Bytes(c.days) * GiB
 	return fmt.Sprintf("Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb %d %d %d %d%% /data\n",
 		c.capacity/1024, used/1024, (c.capacity-used)/1024, 100*used/c.capacity)
 }
@@ -62,7 +62,7 @@ func (c scripted) logDirs() string {
 	var brokers []string
 	for n := range 3 {
 		brokers = append(brokers, fmt.Sprintf(`{"broker":%d,"logDirs":[{"logDir":%q,"partitions":[{"partition":"%s-%d","size":%d}]}]}`,
-			n+1, c.dir, c.topic, n, calc.Bytes(c.days)*(GiB-1024)))
+			n+1, c.dir, c.topic, n, units.Bytes(c.days)*(GiB-1024)))
 	}
 	return `{"version":1,"brokers":[` + strings.Join(brokers, ",") + "]}\n"
 }
@@ -102,7 +102,7 @@ func TestGuardsOfAPartialPaste(t *testing.T) {
 	for range testsize.Pick(6, 40) {
 		c := healthy
 		percent := 82 + random.IntN(15)
-		c.capacity = calc.Bytes(c.days) * GiB * 100 / calc.Bytes(percent)
+		c.capacity = units.Bytes(c.days) * GiB * 100 / units.Bytes(percent)
 		texts := []string{"node.id=1\n" + c.df()}
 		for _, tool := range []string{c.logDirs(), c.topics()} {
 			if random.IntN(2) == 0 {
@@ -261,7 +261,7 @@ func TestTheHeadlineNamesTheBlamedTopic(t *testing.T) {
 	for i := range testsize.Pick(6, 30) {
 		c := scripted{
 			topic: strings.Repeat("shop.", random.IntN(7)) + "orders", dir: "/data" + strings.Repeat("/kafka", 1+random.IntN(12)),
-			days: 20, config: configs[i%len(configs)], capacity: calc.Bytes(22+random.IntN(20)) * GiB,
+			days: 20, config: configs[i%len(configs)], capacity: units.Bytes(22+random.IntN(20)) * GiB,
 		}
 		b, r, screen := scanOf(t, []string{c.file(1)})
 		require.NotNil(t, r.Cause.Topic, screen)

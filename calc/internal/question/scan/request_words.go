@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -66,7 +66,7 @@ func (m *model) scriptOn(question string, brokers ...*snapshot.Broker) *Request 
 func onBrokers(brokers []*snapshot.Broker) string {
 	if len(brokers) == 1 && brokers[0].ID < 0 {
 		if host := observe.HostOf(brokers[0].Listing); host != "" {
-			return fmt.Sprintf("on %s", calc.Printable(host))
+			return fmt.Sprintf("on %s", core.Printable(host))
 		}
 		return "on the broker"
 	}

@@ -1,12 +1,13 @@
 package scan
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Format is the value of the JSON field "format". docs/json/scan.md is its specification.
@@ -22,10 +23,10 @@ type Result struct {
 	// Cause is nil after a failure, and if no disk is above the usage limit or fills up.
 	Cause *Cause `json:"cause"`
 	// FirstStep is nil if there is nothing to do, after a failure, with a what-if, and unless it was asked for.
-	FirstStep *FirstStep   `json:"first_step"`
-	TakenAt   *calc.Millis `json:"taken_at_ms"`
-	Horizon   calc.Millis  `json:"horizon_ms"`
-	Brokers   int          `json:"brokers"`
+	FirstStep *FirstStep    `json:"first_step"`
+	TakenAt   *units.Millis `json:"taken_at_ms"`
+	Horizon   units.Millis  `json:"horizon_ms"`
+	Brokers   int           `json:"brokers"`
 
 	LogDirs    []LogDir           `json:"log_dirs"` // worst first
 	Topics     []Topic            `json:"topics"`   // largest first
@@ -33,7 +34,7 @@ type Result struct {
 	Target     *Target            `json:"free_target"` // nil unless ways to free space were asked for
 	Free       []Option           `json:"free"`        // best first
 	NotChecked []string           `json:"not_checked"`
-	Assumed    []calc.Assumption  `json:"assumed"`
+	Assumed    []core.Assumption  `json:"assumed"`
 	Warnings   []string           `json:"warnings"`
 	Outputs    []inventory.Output `json:"outputs"` // how the files were read
 
@@ -47,12 +48,12 @@ type Result struct {
 
 // Cause is what explains most of the disk that fills up first, or else of the fullest.
 type Cause struct {
-	ID     string      `json:"id"` // of a finding, [TooMuchData], [RunningMove] or [UnknownCause]
-	Text   string      `json:"text"`
-	Topic  *string     `json:"topic"` // nil if no topic is to blame
-	Broker *int32      `json:"broker"`
-	Path   string      `json:"path"`
-	Bytes  *calc.Bytes `json:"bytes"` // that it explains, with the known growth; nil if no finding is to blame
+	ID     string       `json:"id"` // of a finding, [TooMuchData], [RunningMove] or [UnknownCause]
+	Text   string       `json:"text"`
+	Topic  *string      `json:"topic"` // nil if no topic is to blame
+	Broker *int32       `json:"broker"`
+	Path   string       `json:"path"`
+	Bytes  *units.Bytes `json:"bytes"` // that it explains, with the known growth; nil if no finding is to blame
 }
 
 // The values of [Cause.ID] that no finding has.
@@ -73,13 +74,13 @@ type FirstStep struct {
 	Commands []string `json:"commands"` // they only read, except in [Target.First] and for [FirstCancel]
 	Undo     []string `json:"undo_commands"`
 
-	typed    string      // what a terminal shows before the text, or ""
-	asks     bool        // the output of Commands is further input
-	enough   bool        // the disk is within the usage limit afterwards
-	within   calc.Millis // the time until it takes effect
-	free     calc.Bytes  // the value of --free that prints its commands, or 0
-	onScreen string      // if not "", it replaces Note on a first screen
-	settles  gap.Next    // the step of the gaps that it completes too
+	typed    string       // what a terminal shows before the text, or ""
+	asks     bool         // the output of Commands is further input
+	enough   bool         // the disk is within the usage limit afterwards
+	within   units.Millis // the time until it takes effect
+	free     units.Bytes  // the value of --free that prints its commands, or 0
+	onScreen string       // if not "", it replaces Note on a first screen
+	settles  gap.Next     // the step of the gaps that it completes too
 
 	expires string // the topic whose expired records it deletes, or ""
 	checks  string // what precedes that deletion, or ""
@@ -162,25 +163,25 @@ type LogDir struct {
 	// Candidates are the brokers that it may be on, if Broker is nil and other files show the brokers.
 	Candidates []int32 `json:"-"`
 
-	Replicas int         `json:"replicas"`
-	Used     *calc.Bytes `json:"used_bytes"` // by its replicas
+	Replicas int          `json:"replicas"`
+	Used     *units.Bytes `json:"used_bytes"` // by its replicas
 	// Peak is that of its replicas at the average throughput, and PeakHigh at the highest. Both may exceed the capacity.
-	Peak     *calc.Bytes `json:"peak_bytes"`
-	PeakHigh *calc.Bytes `json:"peak_high_bytes"`
+	Peak     *units.Bytes `json:"peak_bytes"`
+	PeakHigh *units.Bytes `json:"peak_high_bytes"`
 
-	Volume         int         `json:"volume"` // equal for directories that share a volume
-	Capacity       *calc.Bytes `json:"capacity_bytes"`
-	VolumeUsed     *calc.Bytes `json:"volume_used_bytes"`
-	VolumePeak     *calc.Bytes `json:"volume_peak_bytes"`
-	VolumePeakHigh *calc.Bytes `json:"volume_peak_high_bytes"`
-	NotInReplicas  *calc.Bytes `json:"not_in_replicas_bytes"` // of the volume
-	FullIn         Period      `json:"full_in_ms"`
+	Volume         int          `json:"volume"` // equal for directories that share a volume
+	Capacity       *units.Bytes `json:"capacity_bytes"`
+	VolumeUsed     *units.Bytes `json:"volume_used_bytes"`
+	VolumePeak     *units.Bytes `json:"volume_peak_bytes"`
+	VolumePeakHigh *units.Bytes `json:"volume_peak_high_bytes"`
+	NotInReplicas  *units.Bytes `json:"not_in_replicas_bytes"` // of the volume
+	FullIn         Period       `json:"full_in_ms"`
 	// EarlyNotice is nil if the volume is at risk, or if no rise could fill it.
 	EarlyNotice *EarlyNotice `json:"early_notice"`
 
 	// Reserve is the free space that a start needs, apart from what the replicas have missed. It is nil unless the log
 	// directory is down and its volume was measured.
-	Reserve *calc.Bytes `json:"reserve_bytes"`
+	Reserve *units.Bytes `json:"reserve_bytes"`
 
 	// Unmeasured are the topics on the volume whose throughput is unknown.
 	Unmeasured []string `json:"unmeasured_topics"`
@@ -196,35 +197,35 @@ type LogDir struct {
 
 // Period is when a volume is full. A bound is nil if it is unknown or after the horizon.
 type Period struct {
-	Earliest *calc.Millis `json:"earliest"`
-	Latest   *calc.Millis `json:"latest"`
+	Earliest *units.Millis `json:"earliest"`
+	Latest   *units.Millis `json:"latest"`
 }
 
 // Share is the size of a topic in a log directory.
 type Share struct {
 	Topic string
-	Bytes calc.Bytes
+	Bytes units.Bytes
 }
 
 // Series is the usage of a log directory over time. All slices have one element for each time.
 type Series struct {
-	Times []calc.Millis // ascending, and not evenly spaced; negative in the past, where usage is an estimate
+	Times []units.Millis // ascending, and not evenly spaced; negative in the past, where usage is an estimate
 	// Low and High are the usage of the whole volume. High is the peak since the previous time.
-	Low, High []calc.Bytes
+	Low, High []units.Bytes
 	// Lasting is the usage of the volume if a rise lasts, and is nil unless that fills it. It explains the early notice, or the
 	// earliest time.
-	Lasting []calc.Bytes
+	Lasting []units.Bytes
 	// Layers are the directory's own part of High, in the order of [LogDir.Shares].
-	Layers [][]calc.Bytes
+	Layers [][]units.Bytes
 }
 
 // Topic is a topic with all its replicas.
 type Topic struct {
-	Name       string      `json:"name"`
-	Partitions int         `json:"partitions"`
-	Replicas   int         `json:"replicas"` // whose size is known
-	Bytes      *calc.Bytes `json:"bytes"`
-	Expected   Range       `json:"expected_bytes"` // of those replicas in the steady state
+	Name       string       `json:"name"`
+	Partitions int          `json:"partitions"`
+	Replicas   int          `json:"replicas"` // whose size is known
+	Bytes      *units.Bytes `json:"bytes"`
+	Expected   Range        `json:"expected_bytes"` // of those replicas in the steady state
 
 	Produce     *int64  `json:"produce_bytes_per_second"`
 	ProduceLow  *int64  `json:"produce_low_bytes_per_second"`
@@ -236,19 +237,19 @@ type Topic struct {
 	Policy *string `json:"cleanup_policy"`
 	Tiered bool    `json:"tiered"`
 	// RetentionMs and RetentionBytes apply to the local log. They are -1 if unlimited.
-	RetentionMs    *calc.Millis `json:"retention_ms"`
-	RetentionBytes *calc.Bytes  `json:"retention_bytes"`
-	Oldest         *calc.Millis `json:"oldest_record_age_ms"`
+	RetentionMs    *units.Millis `json:"retention_ms"`
+	RetentionBytes *units.Bytes  `json:"retention_bytes"`
+	Oldest         *units.Millis `json:"oldest_record_age_ms"`
 
 	// History is the bytes per second in 28 equal intervals that cover HistorySpan. It is nil if it is unknown.
-	History     []int64     `json:"-"`
-	HistorySpan calc.Millis `json:"-"`
+	History     []int64      `json:"-"`
+	HistorySpan units.Millis `json:"-"`
 }
 
 // Range is a size with its uncertainty.
 type Range struct {
-	Low  *calc.Bytes `json:"low"`
-	High *calc.Bytes `json:"high"`
+	Low  *units.Bytes `json:"low"`
+	High *units.Bytes `json:"high"`
 }
 
 // Finding is a reason why a disk is fuller than its settings suggest, or why data is at risk.
@@ -265,14 +266,14 @@ type Finding struct {
 	Undo     []string `json:"undo_commands"`
 	Minor    bool     `json:"minor"` // it cannot affect a disk, and risks no data
 
-	subject string     // the topic or log directory, for a list of similar findings
-	bytes   calc.Bytes // orders the findings
-	fact    brief.Part // if not nil, the measured fact that Cause probably explains
-	short   brief.Part // if not nil, Title without the name of the log directory
-	volume  *volume    // of a finding about files, or nil
-	kind    string     // of the entries of a [StrayDirectory]
-	entries string     // the part of Evidence that names the files that are not in replicas
-	remedy  string     // Next without what a start of the broker deletes, which a step states as its own loss
+	subject string      // the topic or log directory, for a list of similar findings
+	bytes   units.Bytes // orders the findings
+	fact    brief.Part  // if not nil, the measured fact that Cause probably explains
+	short   brief.Part  // if not nil, Title without the name of the log directory
+	volume  *volume     // of a finding about files, or nil
+	kind    string      // of the entries of a [StrayDirectory]
+	entries string      // the part of Evidence that names the files that are not in replicas
+	remedy  string      // Next without what a start of the broker deletes, which a step states as its own loss
 	// usualCause, if not "", is the one sentence of Cause that a first screen shows.
 	usualCause string
 	logged     bool // a broker's log shows it, so it is never minor
@@ -308,34 +309,34 @@ const (
 
 // Target is the space to free.
 type Target struct {
-	Broker *int32     `json:"broker"`
-	Path   string     `json:"path"`
-	Name   string     `json:"name"`
-	Bytes  calc.Bytes `json:"bytes"`
-	Notes  []string   `json:"notes"` // why a kind of option is missing
+	Broker *int32      `json:"broker"`
+	Path   string      `json:"path"`
+	Name   string      `json:"name"`
+	Bytes  units.Bytes `json:"bytes"`
+	Notes  []string    `json:"notes"` // why a kind of option is missing
 	// First comes before any option: the step of the cause, and the deletions that are still pending.
 	First []FirstStep `json:"first_steps"`
 }
 
 // Option is a way to free space in the target directory.
 type Option struct {
-	Kind   string      `json:"kind"`
-	Title  string      `json:"title"`
-	Topics []string    `json:"topics"`
-	Freed  calc.Bytes  `json:"freed_bytes"` // at least
-	Enough bool        `json:"enough"`
-	Within calc.Millis `json:"within_ms"`
+	Kind   string       `json:"kind"`
+	Title  string       `json:"title"`
+	Topics []string     `json:"topics"`
+	Freed  units.Bytes  `json:"freed_bytes"` // at least
+	Enough bool         `json:"enough"`
+	Within units.Millis `json:"within_ms"`
 
-	Loss        string      `json:"loss"`
-	LostHistory calc.Millis `json:"lost_history_ms"` // at most, of any topic, without expired records
-	Bounded     bool        `json:"loss_bounded"`    // false if nothing shows the age of the deleted records
+	Loss        string       `json:"loss"`
+	LostHistory units.Millis `json:"lost_history_ms"` // at most, of any topic, without expired records
+	Bounded     bool         `json:"loss_bounded"`    // false if nothing shows the age of the deleted records
 	// Unread are the consumer groups that have not read the deleted records. It is nil if that is unknown.
 	Unread []string `json:"unread_groups"`
 	Note   string   `json:"note"`
 
-	VolumeUsed *calc.Bytes `json:"volume_used_bytes"` // afterwards, like the following
-	Verdict    Verdict     `json:"verdict"`
-	FullIn     Period      `json:"full_in_ms"`
+	VolumeUsed *units.Bytes `json:"volume_used_bytes"` // afterwards, like the following
+	Verdict    Verdict      `json:"verdict"`
+	FullIn     Period       `json:"full_in_ms"`
 
 	Commands []string `json:"commands"`
 	Undo     []string `json:"undo_commands"`
@@ -343,9 +344,9 @@ type Option struct {
 	Move advice.MoveSteps `json:"-"`
 
 	// Settings are the what-ifs that have the same effect.
-	Settings []calc.Pair `json:"-"`
+	Settings []core.Pair `json:"-"`
 
-	speed      calc.ByteRate            // of a move: its throttle, or what is assumed without one
+	speed      units.ByteRate           // of a move: its throttle, or what is assumed without one
 	needsPause bool                     // its throttle is too low for the writes, so Within is for paused producers
 	estimated  bool                     // Freed is no bound
 	judge      func() (Verdict, Period) // simulates Verdict and FullIn; nil once they are set

@@ -1,16 +1,17 @@
 package scan
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what a scan says about retention if it blames no cause.
 
 // largestIn returns the topic that uses most of some log directories, or nil if they are empty, and the size of each topic there.
-func (m *model) largestIn(dirs []*logDir) (largest *topic, sizes map[*topic]calc.Bytes) {
-	sizes = map[*topic]calc.Bytes{}
+func (m *model) largestIn(dirs []*logDir) (largest *topic, sizes map[*topic]units.Bytes) {
+	sizes = map[*topic]units.Bytes{}
 	for _, d := range dirs {
 		for _, r := range d.replicas {
 			sizes[r.partition.topic] = sum(sizes[r.partition.topic], r.size())
@@ -49,7 +50,7 @@ func (r *Result) whyRecordsStay(d *LogDir, namesTopic bool) brief.Part {
 	}
 	stay := brief.RecordsStay{IsKnown: t.today.timeKnown}
 	if namesTopic && len(r.Topics) > 1 {
-		stay.Largest = calc.Printable(t.Name)
+		stay.Largest = core.Printable(t.Name)
 	}
 	return stay
 }
@@ -69,7 +70,7 @@ func (r *Result) generousLimit(d *LogDir) brief.Part {
 	}
 	_, perPartition := t.today.log.LocalRetention()
 	_, key := t.today.log.LocalRetentionKeys()
-	limit := brief.LimitPerPartition{Topic: calc.Printable(t.Name), Key: key}
+	limit := brief.LimitPerPartition{Topic: core.Printable(t.Name), Key: key}
 	for replica := range t.replicas {
 		p := replica.partition
 		expiresFirst := isLimited && !p.hasUnmeasuredRate() && written(p.rate.Mean, retention) <= perPartition

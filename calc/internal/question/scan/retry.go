@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/parse/collected"
 )
@@ -82,5 +82,5 @@ func retryOfTools(f *observe.Failure) retry {
 	default: // as after a TimeoutException, which a wrong address and a wrong protocol both cause
 		hint = "Use an advertised listener. Only TLS and SASL need --command-config."
 	}
-	return retry{why: sentences(fmt.Sprintf("Kafka's tools failed (%s).", calc.Printable(f.Detail)), hint), instead: withClientConfig}
+	return retry{why: sentences(fmt.Sprintf("Kafka's tools failed (%s).", core.Printable(f.Detail)), hint), instead: withClientConfig}
 }

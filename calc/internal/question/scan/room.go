@@ -3,9 +3,9 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file calculates the free space that a broker needs before it starts. Recovery writes a producer snapshot and
@@ -15,31 +15,31 @@ import (
 
 const (
 	// recoveryWrites is what recovery can write for one replica: a few blocks of 4 KiB. It needs at least one.
-	recoveryWrites = 16 * calc.KiB
+	recoveryWrites = 16 * units.KiB
 	// replicaReserve is the same with a wide margin.
-	replicaReserve = 256 * calc.KiB
+	replicaReserve = 256 * units.KiB
 
 	// The reserve of a volume is a hundredth of it, within these bounds.
-	minVolumeReserve = 4 * calc.MiB
-	maxVolumeReserve = calc.GiB
+	minVolumeReserve = 4 * units.MiB
+	maxVolumeReserve = units.GiB
 
 	// cleanerSpeed is the most that the log cleaner is assumed to write per second.
-	cleanerSpeed = 512 * calc.MiB
+	cleanerSpeed = 512 * units.MiB
 )
 
-func perReplica(size calc.Bytes, replicas int) calc.Bytes { return size * calc.Bytes(replicas) }
+func perReplica(size units.Bytes, replicas int) units.Bytes { return size * units.Bytes(replicas) }
 
 // room is the free space that a volume needs before its broker starts.
 type room struct {
-	reserve calc.Bytes // for the recovery, and for the first writes
-	missed  calc.Bytes // what the replicas then copy from their leaders
-	copies  calc.Bytes // what the log cleaner then writes before the old segments are deleted
+	reserve units.Bytes // for the recovery, and for the first writes
+	missed  units.Bytes // what the replicas then copy from their leaders
+	copies  units.Bytes // what the log cleaner then writes before the old segments are deleted
 }
 
-func (r room) afterStart() calc.Bytes { return sum(r.missed, r.copies) }
+func (r room) afterStart() units.Bytes { return sum(r.missed, r.copies) }
 
 // roomSize returns the room, rounded up as it is printed.
-func (m *model) roomSize(r room) calc.Bytes { return m.units.Up(sum(r.reserve, r.afterStart())) }
+func (m *model) roomSize(r room) units.Bytes { return m.units.Up(sum(r.reserve, r.afterStart())) }
 
 // roomAt returns the room that the volume of a log directory needs. The replicas in gone have left it.
 func (m *model) roomAt(at place, gone []*replica) room {
@@ -72,15 +72,15 @@ func (m *model) roomAt(at place, gone []*replica) room {
 // unfinished copy, and the cleaning begins again. Each old segment then stays beside its copy for file.delete.delay.ms.
 //
 // Kafka: LogLoader.removeTempFilesAndCollectSwapFiles, LocalLog.replaceSegments.
-func cleanerCopies(replicas []*replica) calc.Bytes {
-	var unfinished, closed, most calc.Bytes
+func cleanerCopies(replicas []*replica) units.Bytes {
+	var unfinished, closed, most units.Bytes
 	interrupted := map[*topic]bool{}
 	for _, r := range replicas {
 		if t := r.partition.topic; r.CleanerBytes != nil {
 			interrupted[t] = true
 			unfinished = sum(unfinished, *r.CleanerBytes)
 			// At any time, the copies are at most one segment, and what the log cleaner writes during the delay.
-			most = max(most, sum(t.today.log.SegmentBytes, scaled(cleanerSpeed, t.today.log.FileDeleteDelayMs, calc.Second)))
+			most = max(most, sum(t.today.log.SegmentBytes, scaled(cleanerSpeed, t.today.log.FileDeleteDelayMs, units.Second)))
 		}
 	}
 	for _, r := range replicas {
@@ -112,12 +112,12 @@ func (m *model) unseenRoom(b *snapshot.Broker) room {
 }
 
 // reserveAt returns [LogDir.Reserve].
-func (m *model) reserveAt(d place) *calc.Bytes {
+func (m *model) reserveAt(d place) *units.Bytes {
 	if !d.isMeasured() || !m.isDown(d) {
 		return nil
 	}
 	reserve := m.roomAt(d, nil).reserve
-	return new((reserve + calc.MiB - 1) / calc.MiB * calc.MiB) // rounded up to whole MiB
+	return new((reserve + units.MiB - 1) / units.MiB * units.MiB) // rounded up to whole MiB
 }
 
 // dirAt returns a log directory with its replicas. The forecast omits an offline one, so that is built from its listing.
@@ -148,7 +148,7 @@ func (p *partition) disowns(log *snapshot.Log) bool {
 
 // missed returns about how much a listed replica grows when it catches up. A follower fetches only from its log end, so it
 // never copies back older segments that it lacks. The result is 0 if nothing shows the leader's offsets.
-func (r *replica) missed() calc.Bytes {
+func (r *replica) missed() units.Bytes {
 	p := r.partition
 	if p.largest == nil || r.orphan || len(r.Segments) == 0 {
 		return 0
@@ -160,7 +160,7 @@ func (r *replica) missed() calc.Bytes {
 	if p.last() != nil { // a scan has the leader's offsets; otherwise, the listings of the other replicas show what is newer
 		return max(p.bytesFrom(active.Base)-active.Bytes, 0)
 	}
-	var newest calc.Bytes
+	var newest units.Bytes
 	for _, other := range p.replicas {
 		newest = max(newest, listedFrom(other.Segments, active.Base))
 	}
@@ -168,7 +168,7 @@ func (r *replica) missed() calc.Bytes {
 }
 
 // listedFrom returns the size of the records from an offset on, in a listed log.
-func listedFrom(segments []snapshot.Segment, offset calc.Offset) (size calc.Bytes) {
+func listedFrom(segments []snapshot.Segment, offset units.Offset) (size units.Bytes) {
 	for i, s := range segments {
 		if s.Base >= offset {
 			size += s.Bytes

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file describes the moves that are in progress. A scan takes seconds, which cannot show that one has stalled.
@@ -42,7 +42,7 @@ func (m *model) beingEmptied() map[int32]bool {
 func (r *Result) runningMove() string {
 	m := r.model
 	var names []string
-	var left calc.Bytes
+	var left units.Bytes
 	for _, t := range m.largest {
 		for i := range t.partitions {
 			if p := &t.partitions[i]; p.isBeingMoved() {
@@ -81,8 +81,8 @@ func (r *Result) effectOfMove() (effect string) {
 
 // movedBytes is what a running reassignment does to some log directories.
 type movedBytes struct {
-	received, toReceive calc.Bytes // of the replicas that it adds
-	toRemove, toCopy    calc.Bytes // the replicas that it removes, and what their successors still lack
+	received, toReceive units.Bytes // of the replicas that it adds
+	toRemove, toCopy    units.Bytes // the replicas that it removes, and what their successors still lack
 }
 
 func (b *movedBytes) add(d *logDir) {
@@ -136,7 +136,7 @@ func (r *replica) isIncoming() bool {
 }
 
 // toReceive returns what a running reassignment has yet to copy into a replica.
-func (r *replica) toReceive() calc.Bytes {
+func (r *replica) toReceive() units.Bytes {
 	if !r.isIncoming() {
 		return 0
 	}
@@ -170,8 +170,8 @@ func (p *planner) stepsOfMove() (steps []FirstStep) {
 }
 
 // leftToFetch returns what the new replicas of a reassignment still lack.
-func (p *partition) leftToFetch() (left calc.Bytes) {
-	copied := map[int32]calc.Bytes{}
+func (p *partition) leftToFetch() (left units.Bytes) {
+	copied := map[int32]units.Bytes{}
 	for _, log := range p.Logs {
 		copied[log.Broker] = max(copied[log.Broker], log.Bytes)
 	}
@@ -184,13 +184,13 @@ func (p *partition) leftToFetch() (left calc.Bytes) {
 }
 
 // leftBetweenDirs returns what the copies in other log directories still lack. Kafka reports such a copy, or a listing shows it.
-func (p *partition) leftBetweenDirs() (left calc.Bytes) {
+func (p *partition) leftBetweenDirs() (left units.Bytes) {
 	for i := range p.replicas {
 		r := &p.replicas[i]
 		if r.movesTo == nil || r.Future {
 			continue
 		}
-		var copied calc.Bytes
+		var copied units.Bytes
 		for _, log := range p.Logs {
 			if log.Future && log.Broker == r.Broker {
 				copied = log.Bytes

@@ -5,20 +5,21 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Input is an observed cluster with the user's changes.
 type Input struct {
 	Cluster   *estimate.Cluster
 	Inventory *inventory.Inventory // the configs of the same cluster
-	Settings  []calc.Pair          // what-ifs, as "key" or "topic:key"
+	Settings  []core.Pair          // what-ifs, as "key" or "topic:key"
 	Goals     scenario.Goals       // those among the settings
 	Warnings  []string
 	Caveats   []string        // the warnings that every such input has
@@ -26,20 +27,20 @@ type Input struct {
 	Reading   observe.Reading // how the files were read
 
 	Incidents []observe.Incident      // from the brokers' logs
-	Now       calc.Millis             // the present Unix time, or 0
+	Now       units.Millis            // the present Unix time, or 0
 	Owners    map[string]advice.Owner // by topic; see [observe.Owners]
 
 	// Free is a size that the user has asked to free, or 0. Like disk=SIZE, it selects the family of units.
-	Free calc.Bytes
+	Free units.Bytes
 	Memo *Memo // may be nil
 	// CommandConfig is the path that printed commands pass as --command-config, or "".
 	CommandConfig string
 	// Comparison is the command for the what-ifs that a scan does not simulate.
 	Comparison string
 	// WhatIfHorizon, which may be nil, returns the horizon for settings that replace measured ones, or 0 to keep that of a scan.
-	WhatIfHorizon func() calc.Millis
+	WhatIfHorizon func() units.Millis
 	// Metadata runs the check of __remote_log_metadata. It is called only if a topic is tiered.
-	Metadata func() (f *calc.MetadataFinding, summary string, err error)
+	Metadata func() (f *core.MetadataFinding, summary string, err error)
 }
 
 // Progress reports how far the work is, and returns whether it is still wanted.
@@ -49,7 +50,7 @@ type Progress func(done, total int) bool
 var ErrStopped = errors.New("the scan was stopped")
 
 // Sizes returns the result without anything that needs a simulation: peaks, fill times, expected sizes and the metadata
-// check. The error joins one [*calc.FieldError] per invalid setting.
+// check. The error joins one [*units.FieldError] per invalid setting.
 func Sizes(in Input) (*Result, error) {
 	m, err := newModel(in)
 	if err != nil {
@@ -151,8 +152,8 @@ func (t *topic) result() Topic {
 }
 
 // ageOf returns the upper bound of an age if it has one, and otherwise the lower one.
-func ageOf(a *estimate.Age) calc.Millis {
-	if a.High == calc.Never {
+func ageOf(a *estimate.Age) units.Millis {
+	if a.High == units.Never {
 		return a.Low
 	}
 	return a.High
@@ -164,7 +165,7 @@ func descending[T cmp.Ordered](a, b T) int { return cmp.Compare(b, a) }
 func (r *Result) HasForecast() bool { return r.model != nil && r.model.times != nil }
 
 // Fullest returns the highest peak of any volume in relation to its size, or of any log directory if no size is known.
-func (r *Result) Fullest() (peak, size calc.Bytes, ok bool) {
+func (r *Result) Fullest() (peak, size units.Bytes, ok bool) {
 	if len(r.LogDirs) == 0 {
 		return 0, 0, false
 	}

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // datedLog is a topic with one partition, whose segments have 1 GiB each.
@@ -31,14 +31,14 @@ func every(step, from, to int) (hours []int) {
 }
 
 // outputWith returns the output of collect.sh on the only broker of a cluster.
-func outputWith(free calc.Bytes, logs ...datedLog) string {
+func outputWith(free units.Bytes, logs ...datedLog) string {
 	date := func(hours int) string {
 		return scriptTime.Add(-time.Duration(hours) * time.Hour).Format("2006-01-02 15:04:05.000000000 -0700")
 	}
-	var used calc.Bytes
+	var used units.Bytes
 	var top, listings, topics string
 	for _, l := range logs {
-		used += calc.Bytes(len(l.hours)) * GiB
+		used += units.Bytes(len(l.hours)) * GiB
 		top += fmt.Sprintf("drwxr-xr-x 2 k k 4096 %s %s-0\n", date(0), l.topic)
 		listings += fmt.Sprintf("\n/data/kafka/%s-0:\ntotal %d\n", l.topic, len(l.hours)<<20)
 		for n, hours := range l.hours {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -14,16 +14,17 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // whatIfs are the user's settings.
 type whatIfs struct {
-	horizon calc.Millis
-	disk    calc.Bytes      // per broker; 0 if it is not set
+	horizon units.Millis
+	disk    units.Bytes     // per broker; 0 if it is not set
 	total   estimate.PerDay // cluster.produce; 0 if it is not set
-	growth  calc.Bytes      // disk.growth per day; 0 if it is not set
-	shared  []calc.Pair
-	own     map[string][]calc.Pair // by topic
+	growth  units.Bytes     // disk.growth per day; 0 if it is not set
+	shared  []core.Pair
+	own     map[string][]core.Pair // by topic
 
 	tried tried // their effect, after the forecast
 }
@@ -36,22 +37,22 @@ var ownKeys = []string{
 
 // Accepts reports whether a setting can change the result of a scan.
 func Accepts(key string) bool {
-	row, _, ok := calc.SettingOf(key)
+	row, _, ok := core.SettingOf(key)
 	if key == cluster.TotalKey || key == scenario.GrowthKey {
 		return true
 	}
-	isKafkaConfig := !row.Own && row.Group != calc.Records
+	isKafkaConfig := !row.Own && row.Group != core.Records
 	return ok && (isKafkaConfig || slices.Contains(ownKeys, key))
 }
 
 // isUnused reports whether a setting of the scenario has no effect on a scan.
 func isUnused(key string) bool {
-	_, _, known := calc.SettingOf(key)
+	_, _, known := core.SettingOf(key)
 	return (known || cluster.IsBrokerKey(key)) && !Accepts(key)
 }
 
 // Unused returns the keys of the settings that a scan accepts and ignores, apart from the goals.
-func Unused(settings []calc.Pair) (keys []string) {
+func Unused(settings []core.Pair) (keys []string) {
 	for _, p := range settings {
 		if key := names.WithoutTopic(p.Key); isUnused(key) && !slices.Contains(keys, key) {
 			keys = append(keys, key)
@@ -64,12 +65,12 @@ func Unused(settings []calc.Pair) (keys []string) {
 var raisingUsage = []string{"overhead", "steps", "timestamp.shift", "replication.factor"}
 
 func mayRaiseUsage(key string) bool {
-	row, _, _ := calc.SettingOf(key)
-	return row.Group == calc.Traffic || slices.Contains(raisingUsage, key)
+	row, _, _ := core.SettingOf(key)
+	return row.Group == core.Traffic || slices.Contains(raisingUsage, key)
 }
 
 // UnusedTraffic returns a gap for the settings that a scan ignores although its forecast may be too low without them, such as a growth.
-func UnusedTraffic(settings []calc.Pair, next gap.Next) []gap.Gap {
+func UnusedTraffic(settings []core.Pair, next gap.Next) []gap.Gap {
 	keys := slices.DeleteFunc(Unused(settings), func(key string) bool { return !mayRaiseUsage(key) })
 	if len(keys) == 0 {
 		return nil
@@ -80,27 +81,27 @@ func UnusedTraffic(settings []calc.Pair, next gap.Next) []gap.Gap {
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
 	m.horizon = estimate.DefaultHorizon
-	m.own = map[string][]calc.Pair{}
+	m.own = map[string][]core.Pair{}
 	m.growth = m.in.Goals.Growth
 	for _, p := range m.in.Settings {
 		topic, key, isNamed := names.CutTopic(p.Key)
 		refuse := func(problem, hint string) {
-			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
 		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
 		// An empty input only validates the value. Later code parses it again, and ignores the error.
-		err := new(calc.Input).Set(key, p.Value)
-		_, _, known := calc.SettingOf(key)
-		rate, _ := calc.ParseRate(p.Value)
+		err := new(core.Input).Set(key, p.Value)
+		_, _, known := core.SettingOf(key)
+		rate, _ := units.ParseRate(p.Value)
 		switch {
-		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]calc.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
+		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]core.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
 			refuse("must be above 0 in a scan", "specify how fast each disk grows, such as 40GB/day, or remove it")
 		case scenario.IsGoal(p.Key): // the scenario has parsed it
 		case OfLogDir(p.Key): // see [model.changeLogDirs]
 		case p.Key == cluster.TotalKey:
 			total, err := cluster.ParseTotal(p.Value)
 			if amount, per := total.Ratio(); err == nil {
-				m.total = scaled(estimate.PerDay(amount), calc.Day, per)
+				m.total = scaled(estimate.PerDay(amount), units.Day, per)
 			} else {
 				problems = append(problems, err)
 			}
@@ -111,7 +112,7 @@ func (m *model) readSettings() (problems []error) {
 		case isUnused(key) && (err == nil || !known):
 			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan; to try it, run: %s", p.Key, m.in.Comparison))
 		case err != nil:
-			for _, e := range calc.Problems(err) {
+			for _, e := range core.Problems(err) {
 				e.Key = p.Key
 				problems = append(problems, e)
 			}
@@ -124,14 +125,14 @@ func (m *model) readSettings() (problems []error) {
 		case isNamed && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
 		case isNamed:
-			m.own[topic] = append(m.own[topic], calc.Pair{Key: key, Value: p.Value})
+			m.own[topic] = append(m.own[topic], core.Pair{Key: key, Value: p.Value})
 		case key == "horizon":
-			m.horizon, _ = calc.ParseMillis(p.Value)
+			m.horizon, _ = units.ParseMillis(p.Value)
 		case key == "disk":
-			m.disk, _ = calc.ParseBytes(p.Value)
+			m.disk, _ = units.ParseBytes(p.Value)
 			if m.disk <= 0 {
 				refuse("is not a size", "specify the disk size per broker, such as 2TiB")
-			} else if m.disk < calc.MiB { // such as disk=500, which is in bytes
+			} else if m.disk < units.MiB { // such as disk=500, which is in bytes
 				refuse("is too small for a disk", "add a unit, such as 2TiB")
 			}
 		default: // a setting without a topic name applies to all topics
@@ -154,15 +155,15 @@ func (m *model) readSettings() (problems []error) {
 func (m *model) limit() brief.Limit { return brief.Limit(m.in.Goals.UsageLimit()) }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
-func (w *whatIfs) settingsOf(topic string) []calc.Pair {
+func (w *whatIfs) settingsOf(topic string) []core.Pair {
 	return slices.Concat(cluster.SharedWith(topic, w.shared), w.own[topic])
 }
 
 // todaysSettingsOf returns the settings that may describe a topic as it is, where no file does. A retention for all topics states the
 // brokers' default, but one for this topic is tried.
-func (w *whatIfs) todaysSettingsOf(topic string) []calc.Pair {
-	return slices.Concat(cluster.SharedWith(topic, w.shared), slices.DeleteFunc(slices.Clone(w.own[topic]), func(p calc.Pair) bool {
-		row, _, _ := calc.SettingOf(p.Key)
+func (w *whatIfs) todaysSettingsOf(topic string) []core.Pair {
+	return slices.Concat(cluster.SharedWith(topic, w.shared), slices.DeleteFunc(slices.Clone(w.own[topic]), func(p core.Pair) bool {
+		row, _, _ := core.SettingOf(p.Key)
 		return strings.Contains(row.Key, "retention.")
 	}))
 }
@@ -174,16 +175,16 @@ const (
 )
 
 // setRates sets the throughput of a topic and its partitions. metrics is the rate that another file has measured, or nil.
-func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
+func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 	e := t.estimate
 	// The partition count is 0 if the input does not show it, and a listing may have only some partitions.
 	count := estimate.PerDay(max(int(t.PartitionCount), len(t.Partitions), 1))
 	var given estimate.Rate
 	if metrics != nil && !e.Throughput.Known() { // the snapshot's own measurement comes first, and a setting replaces both
-		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), calc.Day, calc.Second), Source: sourceMetrics}
+		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), units.Day, units.Second), Source: sourceMetrics}
 	}
-	var keys calc.Bytes     // a count per partition; it has this type because it is parsed like a size
-	recordBytes := calc.KiB // a guess, unless the scan or a setting shows it
+	var keys units.Bytes     // a count per partition; it has this type because it is parsed like a size
+	recordBytes := units.KiB // a guess, unless the scan or a setting shows it
 	for _, p := range e.Partitions {
 		if p.RecordBytes > 0 {
 			recordBytes = p.RecordBytes
@@ -193,19 +194,19 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 	for _, s := range settings {
 		switch s.Key {
 		case "topic.produce", "produce":
-			rate, _ := calc.ParseRate(s.Value)
+			rate, _ := units.ParseRate(s.Value)
 			amount, per := rate.Ratio()
-			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), calc.Day, per), Source: sourceSetting}
+			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), units.Day, per), Source: sourceSetting}
 			if s.Key == "produce" { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
 		case "topic.keys":
-			total, _ := calc.ParseBytes(s.Value)
-			keys = (total + calc.Bytes(count) - 1) / calc.Bytes(count) // per partition, rounded up
+			total, _ := units.ParseBytes(s.Value)
+			keys = (total + units.Bytes(count) - 1) / units.Bytes(count) // per partition, rounded up
 		case "record.keys":
-			keys, _ = calc.ParseBytes(s.Value)
+			keys, _ = units.ParseBytes(s.Value)
 		case "record.value":
-			recordBytes, _ = calc.ParseBytes(s.Value)
+			recordBytes, _ = units.ParseBytes(s.Value)
 			hasRecordSize = true
 		}
 	}
@@ -252,7 +253,7 @@ func (t *topic) setRates(metrics *int64, settings []calc.Pair) {
 // keepHotPartitions raises the highest throughput of the partitions that store clearly more than an equal share of their topic. The
 // others keep that share, because they may only be younger.
 func (t *topic) keepHotPartitions() {
-	var total calc.Bytes
+	var total units.Bytes
 	for i := range t.partitions {
 		total = sum(total, t.partitions[i].size())
 	}
@@ -284,7 +285,7 @@ func (p *partition) isEmpty() bool {
 
 // isEven reports whether all partitions have received about the same number of records: their end offsets differ by at most a quarter.
 func (t *topic) isEven() bool {
-	least, most := calc.Offset(calc.Never), calc.Offset(0)
+	least, most := units.Offset(units.Never), units.Offset(0)
 	for _, p := range t.Partitions {
 		if len(p.Readings) == 0 {
 			return false

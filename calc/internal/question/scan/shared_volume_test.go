@@ -7,14 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestTheLogDirsOfAVolumeShareItsRoomForCopies(t *testing.T) {
 	t.Parallel()
-	for capacity, hasCommand := range map[calc.Bytes]bool{100e9: false, 200e9: true} { // each replica has 60 GB
+	for capacity, hasCommand := range map[units.Bytes]bool{100e9: false, 200e9: true} { // each replica has 60 GB
 		c := newCluster(2, 2, 0).add(topic{name: "orders", partitions: 2, rate: 1e5, age: 7 * day, edit: func(p *snapshot.Partition) {
 			p.Replicas[0], p.Logs[0].Broker, p.Logs[0].Dir = 1, 1, 0
 		}}).add(topic{name: "events", rate: 1e4, age: 7 * day, edit: func(p *snapshot.Partition) {
@@ -31,7 +31,7 @@ func TestTheLogDirsOfAVolumeShareItsRoomForCopies(t *testing.T) {
 
 func TestACopyNeedsRoomBesideAReplicaThatCatchesUp(t *testing.T) {
 	t.Parallel()
-	for capacity, hasCommand := range map[calc.Bytes]bool{100e9: false, 200e9: true} { // each replica has 60 GB
+	for capacity, hasCommand := range map[units.Bytes]bool{100e9: false, 200e9: true} { // each replica has 60 GB
 		c := newCluster(2, 1, 0).add(topic{name: "orders", rate: 1e5, age: 7 * day})
 		c.add(topic{name: "events", rate: 1e5, age: 7 * day, edit: func(p *snapshot.Partition) {
 			p.Replicas, p.Leader, p.ISR = []int32{1, 2}, new(int32(1)), []int32{1}
@@ -51,7 +51,7 @@ func TestAnotherLogDirOfTheVolumeMakesRoomWithoutALoss(t *testing.T) {
 	}}).add(topic{name: "events", rate: 1e5, age: 7 * day, edit: func(p *snapshot.Partition) {
 		p.Replicas[0], p.Logs[0].Broker, p.Logs[0].Dir = 1, 1, 1
 	}})
-	for i, capacity := range []calc.Bytes{130e9, 1000e9} {
+	for i, capacity := range []units.Bytes{130e9, 1000e9} {
 		for k := range c.Brokers[i].LogDirs {
 			d := &c.Brokers[i].LogDirs[k]
 			d.Total, d.Usable = &capacity, new(capacity-121e9)

@@ -3,10 +3,10 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // continuation is the future of one log under a config. Each side of it is simulated when it is first needed, and only once.
@@ -15,7 +15,7 @@ type continuation struct {
 	replica     *replica
 	log         *snapshot.Log
 	config      *config
-	size        calc.Bytes // now; it replaces the simulated size at the start
+	size        units.Bytes // now; it replaces the simulated size at the start
 	guessesKeys bool
 	sides       map[traffic.Side]run // nil until one is simulated
 }
@@ -23,11 +23,11 @@ type continuation struct {
 // sizes are those of a log at each time of the forecast: the size at that time for [traffic.Low], and otherwise the peak
 // since the previous time.
 type sizes struct {
-	size   []calc.Bytes
-	copied []calc.Bytes // as in [sizeSeries]; nil if nothing is copied
+	size   []units.Bytes
+	copied []units.Bytes // as in [sizeSeries]; nil if nothing is copied
 }
 
-func (s sizes) copyAt(i int) calc.Bytes {
+func (s sizes) copyAt(i int) units.Bytes {
 	if s.copied == nil {
 		return 0
 	}

@@ -4,49 +4,50 @@ import (
 	"iter"
 	"math"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/traffic"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // batchBytes is the size of a simulated batch. A scan does not see batches, and their size only affects the indexes.
-const batchBytes = calc.KiB
+const batchBytes = units.KiB
 
 // run is one simulation of a log, from today's content on.
 type run struct {
 	config
-	past    calc.LogConfig // under which today's content was written
+	past    sim.LogConfig // under which today's content was written
 	history []piece
 	rate    estimate.PerDay
 	shape   *traffic.Shape // of the rate over time; may be nil
 	side    traffic.Side
-	grain   calc.Millis // periods with less than half a segment are joined up to this length
-	shift   calc.Millis // of the timestamps of new records
+	grain   units.Millis // periods with less than half a segment are joined up to this length
+	shift   units.Millis // of the timestamps of new records
 
-	keys      calc.Bytes // the size of one record per key; 0 if compaction removes nothing
-	clean     calc.Bytes // the part of the history that is already compacted
+	keys      units.Bytes // the size of one record per key; 0 if compaction removes nothing
+	clean     units.Bytes // the part of the history that is already compacted
 	noUploads bool
 	lateCheck bool // the next retention check is a whole interval away
 
-	batch calc.Bytes // set by coarsen
+	batch units.Bytes // set by coarsen
 }
 
 // sizeSeries is the disk usage of a log at each of some times, the first of which is 0.
 type sizeSeries struct {
-	at     []calc.Bytes
-	high   []calc.Bytes // the peak since the previous time, without copied
-	copied []calc.Bytes // the most that a cleaning adds to high until the old files are deleted
+	at     []units.Bytes
+	high   []units.Bytes // the peak since the previous time, without copied
+	copied []units.Bytes // the most that a cleaning adds to high until the old files are deleted
 
 	settled bool
-	steady  calc.Range[calc.Bytes] // of the .log files, if it has settled
+	steady  sim.Range[units.Bytes] // of the .log files, if it has settled
 }
 
 func (c *sizeSeries) reset(n int) {
-	*c = sizeSeries{at: append(c.at[:0], make([]calc.Bytes, n)...), high: append(c.high[:0], make([]calc.Bytes, n)...),
-		copied: append(c.copied[:0], make([]calc.Bytes, n)...)}
+	*c = sizeSeries{at: append(c.at[:0], make([]units.Bytes, n)...), high: append(c.high[:0], make([]units.Bytes, n)...),
+		copied: append(c.copied[:0], make([]units.Bytes, n)...)}
 }
 
-func (r *run) size() (size calc.Bytes) {
+func (r *run) size() (size units.Bytes) {
 	for _, p := range r.history {
 		size = sum(size, p.bytes)
 	}
@@ -54,10 +55,10 @@ func (r *run) size() (size calc.Bytes) {
 }
 
 // writes yields the periods of constant throughput until a time, each as its end and its bytes.
-func (r *run) writes(until calc.Millis) iter.Seq2[calc.Millis, calc.Bytes] {
-	return func(yield func(calc.Millis, calc.Bytes) bool) {
-		var start, from calc.Millis
-		var bytes calc.Bytes
+func (r *run) writes(until units.Millis) iter.Seq2[units.Millis, units.Bytes] {
+	return func(yield func(units.Millis, units.Bytes) bool) {
+		var start, from units.Millis
+		var bytes units.Bytes
 		for to, ratio := range r.shape.Steps(r.side, until) {
 			bytes = min(sum(bytes, written(scaled(r.rate, ratio, traffic.Whole), to-from)), maxWritten)
 			from = to
@@ -74,7 +75,7 @@ func (r *run) writes(until calc.Millis) iter.Seq2[calc.Millis, calc.Bytes] {
 }
 
 // writtenUntil returns the bytes that are written until a time.
-func (r *run) writtenUntil(until calc.Millis) (size calc.Bytes) {
+func (r *run) writtenUntil(until units.Millis) (size units.Bytes) {
 	for _, bytes := range r.writes(until) {
 		size = sum(size, bytes)
 	}
@@ -82,13 +83,13 @@ func (r *run) writtenUntil(until calc.Millis) (size calc.Bytes) {
 }
 
 // segmentSpan returns for how long a segment is active.
-func (r *run) segmentSpan() calc.Millis {
+func (r *run) segmentSpan() units.Millis {
 	return min(r.log.MaxSegmentMs(), timeToWrite(r.log.SegmentBytes, r.rate))
 }
 
-// lifetime estimates how long it takes until all of today's segments are replaced. It is [calc.Never] if that does not
+// lifetime estimates how long it takes until all of today's segments are replaced. It is [units.Never] if that does not
 // happen. It only decides how long and how finely to simulate.
-func (r *run) lifetime() calc.Millis {
+func (r *run) lifetime() units.Millis {
 	log := &r.log
 	ahead := max(r.shift, 0) // a future timestamp delays the deletion, and the end of a compaction lag, by as much as it is ahead
 	for _, p := range r.history {
@@ -101,10 +102,10 @@ func (r *run) lifetime() calc.Millis {
 		}
 		// A compacted log first grows to one record per key. It is cleaned once the dirty part has the share min.cleanable.dirty.ratio: with
 		// 0.5, once that is as large as the clean part.
-		dirty := scaled(r.keys, log.MinCleanableRatio, calc.WholeRatio-log.MinCleanableRatio)
+		dirty := scaled(r.keys, log.MinCleanableRatio, sim.WholeRatio-log.MinCleanableRatio)
 		return sum(timeToWrite(r.keys-r.size(), r.rate), lag, timeToWrite(dirty, r.rate), r.segmentSpan(), r.backoff)
 	}
-	life := calc.Never
+	life := units.Never
 	// A log that is compacted and has no keys here is one that the log cleaner skips, so not even retention applies to it. Without uploads,
 	// local retention deletes nothing, and without writes, no segment replaces today's.
 	if deletes := log.Delete && !log.Compact && !r.noUploads; !deletes || r.rate == 0 {
@@ -122,9 +123,9 @@ func (r *run) lifetime() calc.Millis {
 
 // coarsen enlarges tiny segments and lengthens short intervals, so that a log has at most about parts segments. That
 // bounds the work, and overstates the log by at most one part.
-func (r *run) coarsen(horizon calc.Millis, parts int64) {
+func (r *run) coarsen(horizon units.Millis, parts int64) {
 	size, life := r.size(), min(r.lifetime(), horizon)
-	var span calc.Millis // the time that today's log covers
+	var span units.Millis // the time that today's log covers
 	for _, p := range r.history {
 		span = sum(span, p.to-p.from)
 	}
@@ -136,21 +137,21 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 	}
 	r.batch = max(batchBytes, most>>32) // a segment has at most 2³¹ offsets
 	// A segment gets at least half a part, by size and by time: with 512 parts, a log of 1 TiB has segments of at least 1 GiB.
-	for _, log := range []*calc.LogConfig{&r.log, &r.past} {
-		log.SegmentBytes = max(log.SegmentBytes, most/calc.Bytes(2*parts), r.batch)
-		log.SegmentMs = max(log.MaxSegmentMs(), sum(span, life)/calc.Millis(2*parts))
+	for _, log := range []*sim.LogConfig{&r.log, &r.past} {
+		log.SegmentBytes = max(log.SegmentBytes, most/units.Bytes(2*parts), r.batch)
+		log.SegmentMs = max(log.MaxSegmentMs(), sum(span, life)/units.Millis(2*parts))
 		log.MaxCompactionLagMs = max(log.MaxCompactionLagMs, log.SegmentMs) // it rolls the segments of a compacted log too
 		// The observed records were accepted, and indexes depend on the batches.
-		log.TimestampBeforeMax = calc.Never
-		log.TimestampAfterMax = calc.Never
+		log.TimestampBeforeMax = units.Never
+		log.TimestampAfterMax = units.Never
 		log.MaxMessageBytes = math.MaxInt32
 		log.SegmentIndexBytes = 1 << 50
-		log.IndexIntervalBytes = max(log.IndexIntervalBytes, 4*calc.KiB)
+		log.IndexIntervalBytes = max(log.IndexIntervalBytes, 4*units.KiB)
 	}
 	_, limit := r.log.LocalRetention()
 	// A size limit makes every retention check a step of the simulation, so a limit that the log does not reach within the horizon is
 	// removed. The MiB is a safety margin.
-	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), calc.MiB) {
+	if limit >= 0 && limit > sum(size, r.writtenUntil(horizon), units.MiB) {
 		r.log.RetentionBytes = -1
 		r.log.LocalRetentionBytes = -2 // as retention.bytes
 		limit = -1
@@ -158,21 +159,21 @@ func (r *run) coarsen(horizon calc.Millis, parts int64) {
 	// With a size limit or uploads, each run of those tasks is a step of the simulation, so their number is bounded like that of the
 	// segments.
 	if limit >= 0 || r.log.RemoteStorage {
-		r.broker.RetentionCheckInterval = max(r.broker.RetentionCheckInterval, life/calc.Millis(2*parts))
-		r.uploadInterval = max(r.uploadInterval, life/calc.Millis(2*parts), 1)
+		r.broker.RetentionCheckInterval = max(r.broker.RetentionCheckInterval, life/units.Millis(2*parts))
+		r.uploadInterval = max(r.uploadInterval, life/units.Millis(2*parts), 1)
 	}
 }
 
-func (r *run) appendOf(count int64, num, den int64, shift calc.Millis) calc.Append {
-	return calc.Append{
+func (r *run) appendOf(count int64, num, den int64, shift units.Millis) sim.Append {
+	return sim.Append{
 		Count: count, IntervalNum: num, IntervalDen: den, Batch: r.batch, Records: 1, Batches: 1,
-		Timestamp: calc.Timestamp{Kind: calc.AppendTimestamp, Shift: shift}, Offset: -1, Producer: -1, Producers: 1,
+		Timestamp: sim.Timestamp{Kind: sim.AppendTimestamp, Shift: shift}, Offset: -1, Producer: -1, Producers: 1,
 	}
 }
 
 // replay returns the steps that write today's log, the config that they start from, and the time of the snapshot. Nothing is deleted until
 // then.
-func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Millis) {
+func (r *run) replay() (steps sim.StepList, open sim.LogConfig, now units.Millis) {
 	// The past config without all that would remove records, or replace their observed timestamps. Segments still roll by its size and time.
 	open = r.past
 	open.RetentionMs = -1
@@ -185,7 +186,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 	rolling := open  // rolls at the next batch
 	cleaning := open // compacts at once
 	whole.SegmentBytes = math.MaxInt64 / 2
-	whole.SegmentMs = calc.Never
+	whole.SegmentMs = units.Never
 	whole.SegmentJitterMs = 0
 	rolling.SegmentBytes = r.batch
 	cleaning.Compact = true
@@ -205,13 +206,13 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 	for _, p := range pieces {
 		now += p.to - p.from
 	}
-	var at calc.Millis
-	var bytes calc.Bytes
+	var at units.Millis
+	var bytes units.Bytes
 	var batches int64
 	current := &open
-	configure := func(log *calc.LogConfig) {
+	configure := func(log *sim.LogConfig) {
 		if log != current {
-			steps = append(steps, calc.Step{At: at, Do: calc.Configure{Log: *log}})
+			steps = append(steps, sim.Step{At: at, Do: sim.Configure{Log: *log}})
 			current = log
 		}
 	}
@@ -227,7 +228,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 		if p.rolls && count > 0 { // a segment rolls only for a batch, so an empty piece cannot begin one
 			configure(&rolling)
 			// The last argument shifts the timestamps from the time of the replay to those of the piece.
-			steps = append(steps, calc.Step{At: at, Do: r.appendOf(1, 0, 1, now+p.from-at)})
+			steps = append(steps, sim.Step{At: at, Do: r.appendOf(1, 0, 1, now+p.from-at)})
 			count--
 		}
 		if i == dirty { // all earlier pieces are compacted, and this one has begun its segment
@@ -239,7 +240,7 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 			configure(&open)
 		}
 		if count > 0 {
-			steps = append(steps, calc.Step{At: at, Do: r.appendOf(count, int64(p.to-p.from), count, now+p.from-at)})
+			steps = append(steps, sim.Step{At: at, Do: r.appendOf(count, int64(p.to-p.from), count, now+p.from-at)})
 		}
 		at += p.to - p.from
 	}
@@ -253,26 +254,26 @@ func (r *run) replay() (steps calc.StepList, open calc.LogConfig, now calc.Milli
 const epoch = 4 * maxAge
 
 // plan returns the simulation that writes today's log and continues it for some time, and the time of the snapshot in it.
-func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan, now calc.Millis) {
+func (r *run) plan(until units.Millis, checkInterval units.Millis) (plan sim.Plan, now units.Millis) {
 	steps, open, now := r.replay()
-	steps = append(steps, calc.Step{At: now, Do: calc.Configure{Log: r.log}})
+	steps = append(steps, sim.Step{At: now, Do: sim.Configure{Log: r.log}})
 	// The replay has no uploads, and local retention deletes only uploaded segments, so today's closed segments are marked as uploaded.
 	// noUploads simulates uploads that do not run.
 	if r.log.TieredCopy() && !r.noUploads {
-		uploaded := calc.Offset(r.size()/r.batch) - 2 // the offset before the last, so the active segment is never included
-		steps = append(steps, calc.Step{At: now, Do: calc.CopiedTo{Offset: max(uploaded, -1)}},
-			calc.Step{At: now, Do: calc.CopyEvery{Period: r.uploadInterval}})
+		uploaded := units.Offset(r.size()/r.batch) - 2 // the offset before the last, so the active segment is never included
+		steps = append(steps, sim.Step{At: now, Do: sim.CopiedTo{Offset: max(uploaded, -1)}},
+			sim.Step{At: now, Do: sim.CopyEvery{Period: r.uploadInterval}})
 	}
-	var from calc.Millis
-	var rest calc.Bytes // less than a batch
+	var from units.Millis
+	var rest units.Bytes // less than a batch
 	for to, bytes := range r.writes(until) {
 		if count := int64((rest + bytes) / r.batch); count > 0 {
-			steps = append(steps, calc.Step{At: now + 1 + from, Do: r.appendOf(count, int64(to-from), count, r.shift)})
+			steps = append(steps, sim.Step{At: now + 1 + from, Do: r.appendOf(count, int64(to-from), count, r.shift)})
 		}
 		from = to
 		rest = (rest + bytes) % r.batch
 	}
-	plan = calc.Plan{Log: open, Broker: r.broker, Version: r.version, Epoch: epoch, Until: now + until, Steps: &steps}
+	plan = sim.Plan{Log: open, Broker: r.broker, Version: r.version, Epoch: epoch, Until: now + until, Steps: &steps}
 	plan.Broker.ProducerExpirationCheck = 100 * maxAge // never
 	plan.Broker.InitialTaskDelay = now + 1             // of the first retention check
 	// The upper bound assumes that a check has just run.
@@ -281,22 +282,22 @@ func (r *run) plan(until calc.Millis, checkInterval calc.Millis) (plan calc.Plan
 	}
 	if r.keys > 0 {
 		// Each batch is one record, and the keys repeat in turn, so that compaction leaves about r.keys bytes.
-		keys := &calc.KeyModel{Distribution: calc.CycleKeys, Keys: int64(r.keys/r.batch) + 1,
-			Shape: calc.RecordShape{Key: 8, Value: 900}}
-		plan.Cleaner = &calc.CleanerConfig{Backoff: r.backoff, MapKeys: math.MaxInt64 / 4, Keys: keys}
+		keys := &sim.KeyModel{Distribution: sim.CycleKeys, Keys: int64(r.keys/r.batch) + 1,
+			Shape: sim.RecordShape{Key: 8, Value: 900}}
+		plan.Cleaner = &sim.CleanerConfig{Backoff: r.backoff, MapKeys: math.MaxInt64 / 4, Keys: keys}
 	}
 	return plan, now
 }
 
 // maxWritten limits what is written in one simulation, so that no size overflows.
-const maxWritten calc.Bytes = 1 << 60
+const maxWritten units.Bytes = 1 << 60
 
 // simulate writes the sizes of the log at the given times to c. Once the log has settled, it stops and repeats the last cycles.
-func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
+func (r run) simulate(times []units.Millis, parts int64, c *sizeSeries) {
 	horizon, checkInterval := times[len(times)-1], r.broker.RetentionCheckInterval
-	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), calc.Day, max(horizon, calc.Day))) // against an overflow
+	r.rate = min(r.rate, scaled(estimate.PerDay(maxWritten), units.Day, max(horizon, units.Day))) // against an overflow
 	// A cautious limit: the replay adds log.cleaner.backoff.ms to its times, so a longer one counts as a day.
-	r.backoff = min(r.backoff, calc.Day)
+	r.backoff = min(r.backoff, units.Day)
 	r.coarsen(horizon, parts)
 	life := r.lifetime()
 	// The size repeats from one deleted segment to the next, or in a compacted log, from one cleaning to the next.
@@ -313,14 +314,14 @@ func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 	furtherCycles := min(scaled(cycle, parts, partsPerCycle), scaled(life, mostLifetimes, int64(1)))
 	stop := min(sum(settles, furtherCycles, period), horizon)
 	plan, now := r.plan(stop, checkInterval)
-	s := calc.NewSimulation(plan)
+	s := sim.NewSimulation(plan)
 	for next, ok := s.Next(); ok && next <= now; next, ok = s.Next() { // today's log, which is not recorded
 		s.StepBefore(now+1, false)
 	}
 
 	c.reset(len(times))
 	rec := recorder{sizeSeries: c, times: times, compacts: r.keys > 0, settles: settles, steadyLow: math.MaxInt64}
-	c.steady = calc.Range[calc.Bytes]{Low: math.MaxInt64}
+	c.steady = sim.Range[units.Bytes]{Low: math.MaxInt64}
 	rec.observe(0, 0, s.Usage())
 	for next, ok := s.Next(); ok; next, ok = s.Next() {
 		s.Step()
@@ -333,18 +334,18 @@ func (r run) simulate(times []calc.Millis, parts int64, c *sizeSeries) {
 // at the times of the series.
 type recorder struct {
 	*sizeSeries
-	times    []calc.Millis
+	times    []units.Millis
 	done     int // the number of times that are recorded
 	compacts bool
-	settles  calc.Millis
+	settles  units.Millis
 
-	kept, all                        calc.Bytes // the usage without and with the files that a cleaning has replaced
-	highKept, highAll                calc.Bytes // since the last recorded time
-	steadyLow, steadyKept, steadyAll calc.Bytes // since it has settled
+	kept, all                        units.Bytes // the usage without and with the files that a cleaning has replaced
+	highKept, highAll                units.Bytes // since the last recorded time
+	steadyLow, steadyKept, steadyAll units.Bytes // since it has settled
 }
 
 // observe adds a step that lasts from one time to another, and ends with some usage.
-func (r *recorder) observe(from, to calc.Millis, u calc.Usage) {
+func (r *recorder) observe(from, to units.Millis, u sim.Usage) {
 	kept := u.Allocated
 	if r.compacts { // the files that a cleaning has replaced count apart, because only one log is cleaned at a time
 		kept -= u.AwaitingAllocated
@@ -364,12 +365,12 @@ func (r *recorder) observe(from, to calc.Millis, u calc.Usage) {
 		r.steadyLow = min(r.steadyLow, r.kept)
 		r.steadyKept = max(r.steadyKept, r.kept)
 		r.steadyAll = max(r.steadyAll, r.all)
-		r.steady = calc.Range[calc.Bytes]{Low: min(r.steady.Low, u.Log), High: max(r.steady.High, u.Log)}
+		r.steady = sim.Range[units.Bytes]{Low: min(r.steady.Low, u.Log), High: max(r.steady.High, u.Log)}
 	}
 }
 
 // record sets the usage at the next time.
-func (r *recorder) record(kept, all calc.Bytes) {
+func (r *recorder) record(kept, all units.Bytes) {
 	r.at[r.done] = kept
 	r.high[r.done] = max(r.highKept, kept)
 	r.copied[r.done] = max(r.highAll, all) - r.high[r.done]
@@ -379,7 +380,7 @@ func (r *recorder) record(kept, all calc.Bytes) {
 }
 
 // finish records the remaining times. After the end of the simulation, a log that has settled repeats its last cycles.
-func (r *recorder) finish(end calc.Millis) {
+func (r *recorder) finish(end units.Millis) {
 	for r.done < len(r.times) {
 		r.settled = r.times[r.done] > end && r.steadyAll > 0
 		if r.settled {

@@ -4,20 +4,21 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file bounds the growth of a log whose listing shows no throughput, usually because its only segment has not rolled yet.
 
 const (
 	// shortestFilling is the time in which such a log is taken to have been written, unless it is known to be older.
-	shortestFilling = 10 * calc.Minute
+	shortestFilling = 10 * units.Minute
 	// fasterThanSteady is how many times its steady throughput a log may receive if it is older than its retention.
 	fasterThanSteady = 4
 )
 
 // smallGrowth returns the most that a topic's replicas of unmeasured throughput add to a volume. ok is false if one has no dated listing.
-func (m *model) smallGrowth(v *volume, t *topic) (total calc.Bytes, ok bool) {
+func (m *model) smallGrowth(v *volume, t *topic) (total units.Bytes, ok bool) {
 	for r := range t.replicas {
 		if r.dir.volume != v || r.orphan || !r.partition.hasUnmeasuredRate() {
 			continue
@@ -29,7 +30,7 @@ func (m *model) smallGrowth(v *volume, t *topic) (total calc.Bytes, ok bool) {
 		if retention, isLimited := t.today.localTime(); isLimited && r.hasExpiredAllButActive() {
 			filling = max(retention/fasterThanSteady, 1)
 		}
-		writtenIn := func(period calc.Millis) calc.Bytes { return scaled(size, period, filling) }
+		writtenIn := func(period units.Millis) units.Bytes { return scaled(size, period, filling) }
 		most := writtenIn(m.horizon)
 		if retention, isLimited := t.planned.localTime(); isLimited { // the oldest segment stays until all of it has expired
 			segment := min(t.planned.log.SegmentBytes, writtenIn(t.planned.log.MaxSegmentMs()))
@@ -64,12 +65,12 @@ func (m *model) assumesSteadyState() bool {
 }
 
 // smallAssumptions names the topics that are too small to withhold a forecast.
-func (m *model) smallAssumptions() []calc.Assumption {
+func (m *model) smallAssumptions() []core.Assumption {
 	list := m.topicsWhere(func(t *topic) bool { return slices.ContainsFunc(m.volumes, func(v *volume) bool { return v.small[t] }) })
 	if list == "" {
 		return nil
 	}
-	return []calc.Assumption{{Key: "topic.produce", Why: fmt.Sprintf(
+	return []core.Assumption{{Key: "topic.produce", Why: fmt.Sprintf(
 		"The segment dates do not show the throughput of %s. So little data is assumed not to change the verdict.", list)}}
 }
 
@@ -77,7 +78,7 @@ func (m *model) smallAssumptions() []calc.Assumption {
 // The forecast then has a peak, in which they keep their size. It still has no verdict.
 func (m *model) areSmall(v *volume) bool {
 	_, sizes := m.largestIn(v.dirs)
-	var own calc.Bytes
+	var own units.Bytes
 	for _, name := range v.unmeasured {
 		i, _ := m.TopicIndex(name)
 		own = sum(own, sizes[m.topics[i]])

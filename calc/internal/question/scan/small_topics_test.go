@@ -10,13 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // oneSegment is a topic with one partition on broker 1, whose only segment is active.
 type oneSegment struct {
-	size             calc.Bytes
+	size             units.Bytes
 	base             int64
 	created, written time.Duration // before the run of the script
 	config           string
@@ -28,7 +28,7 @@ func (s oneSegment) addTo(files []inventory.Source) (with []inventory.Source) {
 		return scriptTime.Add(-healthyRun(1).ago-ago).Format(time.DateTime) + ".104729537 +0000"
 	}
 	listing := fmt.Sprintf("/srv/kafka/data/tiny-0:\ntotal %d\n-rw-r--r-- 1 kafka kafka %d %s %020d.log\n-rw-r--r-- 1 kafka kafka 43 %s partition.metadata\n\n",
-		int64(s.size/calc.KiB), int64(s.size), date(s.written), s.base, date(s.created))
+		int64(s.size/units.KiB), int64(s.size), date(s.written), s.base, date(s.created))
 	described := fmt.Sprintf("Topic: tiny\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: %s\n\tTopic: tiny\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n", s.config)
 	configs := "All configs for topic tiny are:\n"
 	key, _, _ := strings.Cut(s.config, "=")
@@ -63,7 +63,7 @@ func TestGuardsATinyTopicKeepsTheStatus(t *testing.T) {
 		for _, config := range []string{"retention.ms=3600000", "retention.ms=172800000", "retention.ms=-1", "cleanup.policy=compact", "retention.bytes=1073741824"} {
 			for _, base := range []int64{0, 1 + random.Int64N(1e6)} {
 				tiny := oneSegment{
-					size: 100 + calc.Bytes(random.Int64N(int64(used/50_000))), base: base, config: config,
+					size: 100 + units.Bytes(random.Int64N(int64(used/50_000))), base: base, config: config,
 					created: time.Duration(1+random.IntN(300)) * day, written: []time.Duration{0, time.Second, 20 * time.Minute}[random.IntN(3)],
 				}
 				got := judge(t, tiny.addTo(files))
@@ -78,9 +78,9 @@ func TestGuardsASingleSegmentThatMayBeNewWithholdsOK(t *testing.T) {
 	t.Parallel()
 	c := steadyCluster{brokers: 1, topics: 2, partitions: 10, replicas: 1, segments: 6} // about 11 GiB are free
 	for want, topic := range map[string]oneSegment{
-		"fails":   {size: 200 * calc.MiB, created: 3 * time.Minute},
-		"unknown": {size: 200 * calc.MiB, created: 1000 * time.Hour}, // its first record can be minutes old
-		"ok":      {size: 200 * calc.MiB, created: 1000 * time.Hour, base: 5000},
+		"fails":   {size: 200 * units.MiB, created: 3 * time.Minute},
+		"unknown": {size: 200 * units.MiB, created: 1000 * time.Hour}, // its first record can be minutes old
+		"ok":      {size: 200 * units.MiB, created: 1000 * time.Hour, base: 5000},
 	} {
 		topic.config = "retention.ms=172800000"
 		got := judge(t, topic.addTo(c.healthyFiles()))

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file warns of a properties file that differs from the running broker. The next start applies it, and that can delete records.
@@ -112,7 +113,7 @@ func (m *model) outlivedDefault(b *snapshot.Broker, key string) observe.Differen
 		return d
 	}
 	var replicas []*replica
-	var lastWrite calc.Millis
+	var lastWrite units.Millis
 	for _, at := range placesOf(b) {
 		for _, r := range m.dirAt(at).replicas {
 			if n := len(r.Segments); n > 0 && !r.orphan {
@@ -124,15 +125,15 @@ func (m *model) outlivedDefault(b *snapshot.Broker, key string) observe.Differen
 	stable.Sort(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	for _, r := range replicas {
 		t, oldest := r.partition.topic, r.Segments[0]
-		allowed := sum(calc.Millis(most), limit.Patience(calc.Millis(most), t.today.broker.RetentionCheckInterval))
+		allowed := sum(units.Millis(most), limit.Patience(units.Millis(most), t.today.broker.RetentionCheckInterval))
 		isBeyond := oldest.Bytes > 0 && oldest.Modified > 0 && lastWrite-oldest.Modified > allowed
 		today := int64(t.today.log.RetentionMs)
 		if key == "retention.bytes" {
 			today = int64(t.today.log.RetentionBytes)
-			count, _ := trimmed(r.Log, calc.Bytes(most))
+			count, _ := trimmed(r.Log, units.Bytes(most))
 			isBeyond = count > 1 // one segment may have waited for the next check
 		}
-		isOwn := slices.ContainsFunc(m.todays(t.Name).Overrides, func(p calc.Pair) bool { return p.Key == key })
+		isOwn := slices.ContainsFunc(m.todays(t.Name).Overrides, func(p core.Pair) bool { return p.Key == key })
 		keptMore := !t.KnowsConfig(key) || isTighter(most, today)
 		// The applications that create topics for their state set the retention there.
 		if isBeyond && !isOwn && keptMore && !t.holdsState() {

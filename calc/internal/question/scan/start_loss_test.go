@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const threeDays = "259200000" // the retention at which the first topic of a steadyCluster is steady
@@ -85,7 +85,7 @@ func TestGuardsTheDefaultThatKeepsMoreCounts(t *testing.T) {
 			screen, got := firstScreen(t, []inventory.Source{c.inheritingFile(healthyRun(1), test.file, reported...)}, test.typed...)
 			topic, time := got.Topics[0], "-1"
 			if *topic.RetentionMs >= 0 {
-				time = fmt.Sprintf("%dd", int64(*topic.RetentionMs/calc.Day))
+				time = fmt.Sprintf("%dd", int64(*topic.RetentionMs/units.Day))
 			}
 			assert.Equal(t, test.want, fmt.Sprint(*topic.Policy, " ", time, " ", int64(*topic.RetentionBytes)))
 			assert.Contains(t, screen, test.says)
@@ -114,7 +114,7 @@ func TestGuardsNoShorterDefaultExpiresRecords(t *testing.T) {
 		}
 		for _, order := range inAnyOrder(random, files...) {
 			got := judge(t, order)
-			assert.Equal(t, 3*calc.Day, *got.Topics[0].RetentionMs, hours)
+			assert.Equal(t, 3*units.Day, *got.Topics[0].RetentionMs, hours)
 			assert.Equal(t, "ok", got.status, got.text)
 			assert.Empty(t, got.Findings, hours)
 		}
@@ -133,7 +133,7 @@ func TestGuardsAStepThatRestartsNamesTheLoss(t *testing.T) {
 		files[id-1].Data = []byte(strings.NewReplacer(
 			c.df(healthyRun(id), 50), c.df(healthyRun(id), 94),
 			"# From ", fmt.Sprintf("%s:\ntotal %d\n-rw-r--r-- 1 kafka kafka %d 2026-10-01 12:00:00.000000000 +0000 %020d.log\n\n# From ",
-				stray, int64(size*88/100/calc.KiB), int64(size*88/100), 0),
+				stray, int64(size*88/100/units.KiB), int64(size*88/100), 0),
 		).Replace(string(files[id-1].Data)))
 		_, got := firstScreen(t, files)
 		require.NotNil(t, got.FirstStep, got.text)
@@ -152,7 +152,7 @@ func TestGuardsEveryReportOfTheScriptCounts(t *testing.T) {
 	// Broker 1 has the newest output, and has been restarted with its file. Broker 2 has not.
 	restarted := c.inheritingFile(healthyRun(1), edited, reportedAs("retention.ms", "86400000", "STATIC_BROKER_CONFIG"))
 	got := judge(t, []inventory.Source{restarted, c.inheritingFile(healthyRun(2), edited)})
-	assert.Equal(t, 3*calc.Day, *got.Topics[0].RetentionMs)
+	assert.Equal(t, 3*units.Day, *got.Topics[0].RetentionMs)
 	assert.Empty(t, got.Findings)
 
 	// The only broker has stopped since its first output, so the second one has no report.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file selects the headline of a scan in which nothing has failed: one fact and at most one cause. The next line has the
@@ -31,7 +32,7 @@ type statement struct {
 }
 
 // headlineEntry returns the entry with the headline, the finding that it names, and the large causes that it does not name.
-func (r *Result) headlineEntry(d *brief.Draft, s summary, now calc.Millis) (brief.Entry, *Finding, []largeCause) {
+func (r *Result) headlineEntry(d *brief.Draft, s summary, now units.Millis) (brief.Entry, *Finding, []largeCause) {
 	// These are the gaps that the scan has found, such as an unknown throughput. A gap from reading the files is left out, because an
 	// output that was skipped or replaced could make the fact itself untrue.
 	scanGaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g gap.Gap) bool { return slices.Contains(r.model.in.Gaps, g) })
@@ -181,7 +182,7 @@ func (r *Result) withoutSizes(s summary) (st statement) {
 }
 
 // aboutDisks returns the statement for input with sizes. undecided reports that there are gaps.
-func (r *Result) aboutDisks(s summary, now calc.Millis, undecided bool) (st statement) {
+func (r *Result) aboutDisks(s summary, now units.Millis, undecided bool) (st statement) {
 	worst := &r.LogDirs[0]
 	// A shift is the usage before and after the what-ifs. If they change it, that is the answer.
 	shift, shifts := r.shift()
@@ -311,7 +312,7 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 // growthAsReason names the topic that causes most of the growth, as the second half of a headline. hasRise reports that the reason is
 // the sentence about the rise of its traffic.
 func (r *Result) growthAsReason(d *LogDir) (_ brief.Reason, hasRise bool) {
-	w, name := brief.Words{}, calc.Printable(r.growth.Topic)
+	w, name := brief.Words{}, core.Printable(r.growth.Topic)
 	if r.risenTopic(d) != nil {
 		return brief.Reason{Link: brief.Because, Cause: brief.Text(r.growth.Observation), Stays: true, Short: w.Say("the cause is topic %s", name)}, true
 	}
@@ -320,7 +321,7 @@ func (r *Result) growthAsReason(d *LogDir) (_ brief.Reason, hasRise bool) {
 
 // today returns the usage of the fullest log directory and its cause. It is for input that decides no verdict, and for a disk that does not
 // fill up, but is above the usage limit or has a finding to blame.
-func (r *Result) today(s summary, now calc.Millis) statement {
+func (r *Result) today(s summary, now units.Millis) statement {
 	m := r.model
 	d := cmp.Or(r.pressed(), r.fullestBy((*LogDir).used)) // pressed is nil unless a disk is or will be above the usage limit
 	main := r.mainFinding()
@@ -397,7 +398,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 	// that was estimated from a size (steady).
 	isGuess := len(d.dir.volume.guessed) > 0 || slices.ContainsFunc(m.topics, func(t *topic) bool { return t.steady })
 	if d.Capacity == nil && d.PeakHigh != nil && !isGuess {
-		st.next = append(st.next, brief.PeaksAt{Bytes: *r.fullestBy(func(d *LogDir) calc.Bytes { return valueOf(d.PeakHigh) }).PeakHigh, Horizon: r.Horizon})
+		st.next = append(st.next, brief.PeaksAt{Bytes: *r.fullestBy(func(d *LogDir) units.Bytes { return valueOf(d.PeakHigh) }).PeakHigh, Horizon: r.Horizon})
 	}
 	if !hasRoom { // with some brokers unseen, the all-clear covers only the others, so it comes last
 		st.next = append(st.next, s.allClear)
@@ -406,7 +407,7 @@ func (r *Result) today(s summary, now calc.Millis) statement {
 }
 
 // roomFor returns the least time until a disk is full, if that is known although the verdict is not. Otherwise it is nil.
-func (r *Result) roomFor(now calc.Millis) brief.Part {
+func (r *Result) roomFor(now units.Millis) brief.Part {
 	// The time counts from the snapshot, so it is of no use for an old one. An undecided disk without an earliest time could be full sooner.
 	if r.IsOld(now) || slices.ContainsFunc(r.LogDirs, func(d LogDir) bool { return d.Verdict == Unknown && d.FullIn.Earliest == nil }) {
 		return nil
@@ -522,7 +523,7 @@ func (r *Result) diagnosis(f *Finding) explain.Diagnosis {
 
 // largestTopic returns the largest topic of input that has one.
 func (r *Result) largestTopic() explain.Largest {
-	largest := explain.Largest{Topic: calc.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
+	largest := explain.Largest{Topic: core.Printable(r.Topics[0].Name), Bytes: valueOf(r.Topics[0].Bytes), Dirs: len(r.LogDirs)}
 	for _, t := range r.Topics {
 		largest.Total = sum(largest.Total, valueOf(t.Bytes))
 	}
@@ -534,7 +535,7 @@ func (r *Result) largestTopic() explain.Largest {
 }
 
 // onlyInTotals returns the size that du shows in the totals of log directories, without a line for its replicas.
-func (r *Result) onlyInTotals() (size calc.Bytes) {
+func (r *Result) onlyInTotals() (size units.Bytes) {
 	for _, d := range r.LogDirs {
 		if d.dir != nil {
 			size = sum(size, *d.Used-d.dir.Replicas)
@@ -552,7 +553,7 @@ func (r *Result) largestShare(d *LogDir) brief.Part {
 	if m := r.model; d != nil && !m.isPartial(d.dir.volume) {
 		// The largest topic of the cluster may be mostly on other disks. It stays the answer if it is nearly the largest on this one.
 		if own, sizes := m.largestIn(d.dir.volume.dirs); sizes[m.largest[0]] < sizes[own]-sizes[own]/10 {
-			return brief.Words{Units: r.Units}.Say("%s uses %s of that disk", textfmt.Clip(calc.Printable(own.Name), 60), sizes[own])
+			return brief.Words{Units: r.Units}.Say("%s uses %s of that disk", textfmt.Clip(core.Printable(own.Name), 60), sizes[own])
 		}
 	}
 	t := r.largestTopic()

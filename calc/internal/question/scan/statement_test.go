@@ -12,21 +12,21 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // pasted is a cluster as Kafka's tools print it. Each of three brokers has every partition.
 type pasted struct {
 	dirs    int
-	skewed  int        // partitions that broker 2 has in its first log directory, and not in the second
-	clicks  calc.Bytes // per partition, with a retention of 7 d
-	orders  calc.Bytes // the same with 14 d
-	config  string     // of clicks
-	copying bool       // broker 1 copies all of clicks to its second log directory
+	skewed  int         // partitions that broker 2 has in its first log directory, and not in the second
+	clicks  units.Bytes // per partition, with a retention of 7 d
+	orders  units.Bytes // the same with 14 d
+	config  string      // of clicks
+	copying bool        // broker 1 copies all of clicks to its second log directory
 }
 
 func (p pasted) logDirs() inventory.Source {
@@ -119,7 +119,7 @@ func TestMoreInputRemovesNoFactAndNoFinding(t *testing.T) {
 	figure, gap := regexp.MustCompile(`\d (%|[GT]i?B)`), regexp.MustCompile(`(?i)unknown without|rest depends|missing`)
 	for seed := range uint64(testsize.Pick(2, 12)) {
 		random := rand.New(rand.NewPCG(seed, 85))
-		p := pasted{dirs: 2, skewed: random.IntN(3) * int(seed%2*2), clicks: calc.Bytes(40+random.IntN(30)) * 1e9, orders: calc.Bytes(5+random.IntN(30)) * 1e9}
+		p := pasted{dirs: 2, skewed: random.IntN(3) * int(seed%2*2), clicks: units.Bytes(40+random.IntN(30)) * 1e9, orders: units.Bytes(5+random.IntN(30)) * 1e9}
 		findings := map[int][]string{}
 		for parts := range 8 {
 			files, settings := []inventory.Source{p.logDirs()}, []string(nil)

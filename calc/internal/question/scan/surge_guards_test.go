@@ -11,21 +11,21 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // writes returns the bytes per second that a partition has received at an age.
-type writes func(age calc.Millis) float64
+type writes func(age units.Millis) float64
 
-func evenly(rate float64) writes { return func(calc.Millis) float64 { return rate } }
+func evenly(rate float64) writes { return func(units.Millis) float64 { return rate } }
 
 // since adds a rate from an age on.
-func (w writes) since(start calc.Millis, rate float64) writes {
-	return func(age calc.Millis) float64 {
+func (w writes) since(start units.Millis, rate float64) writes {
+	return func(age units.Millis) float64 {
 		if age < start {
 			return w(age) + rate
 		}
@@ -44,8 +44,8 @@ func listedCluster(brokers int) *cluster {
 }
 
 // addListed adds a topic with a week of records, whose partitions are on the brokers in turn. Kafka reports its sizes after script.
-func (c *cluster) addListed(name string, script calc.Millis, partitions ...writes) *cluster {
-	const step, segmentBytes = 10 * calc.Second, 256 << 20
+func (c *cluster) addListed(name string, script units.Millis, partitions ...writes) *cluster {
+	const step, segmentBytes = 10 * units.Second, 256 << 20
 	t := snapshot.Topic{Name: name, PartitionCount: int32(len(partitions)), Config: map[string]string{
 		"cleanup.policy": "delete", "retention.ms": "604800000", "retention.bytes": "-1", "segment.bytes": fmt.Sprint(segmentBytes),
 	}}
@@ -53,14 +53,14 @@ func (c *cluster) addListed(name string, script calc.Millis, partitions ...write
 		broker := c.Brokers[id%len(c.Brokers)].ID
 		log := snapshot.Log{Broker: broker, ListedAt: now, Assigned: now - 70*day, Created: now - 7*day, Segments: []snapshot.Segment{{Base: 1e9}}}
 		for age := 7*day - step; age >= 0; age -= step {
-			size := calc.Bytes(rate(age) * 10)
+			size := units.Bytes(rate(age) * 10)
 			if log.Segments[len(log.Segments)-1].Bytes+size > segmentBytes {
-				log.Segments = append(log.Segments, snapshot.Segment{Base: 1e9 + calc.Offset(log.Bytes/recordBytes)})
+				log.Segments = append(log.Segments, snapshot.Segment{Base: 1e9 + units.Offset(log.Bytes/recordBytes)})
 			}
 			active := &log.Segments[len(log.Segments)-1]
 			active.Bytes, active.Modified, log.Bytes = active.Bytes+size, now-age, log.Bytes+size
 		}
-		log.LaterBytes = new(log.Bytes + calc.Bytes(rate(-1)*float64(script)/1000))
+		log.LaterBytes = new(log.Bytes + units.Bytes(rate(-1)*float64(script)/1000))
 		t.Partitions = append(t.Partitions, snapshot.Partition{ID: int32(id), Replicas: []int32{broker}, ISR: []int32{broker}, Logs: []snapshot.Log{log}})
 	}
 	c.Topics = append(c.Topics, t)
@@ -74,14 +74,14 @@ func restless(random *rand.Rand, rate float64) writes {
 	for i := range hours {
 		hours[i] = rate * (1 + 0.5*math.Sin(phase+float64(i)*math.Pi/12)) * (0.75 + random.Float64()/2)
 	}
-	return func(age calc.Millis) float64 { return hours[age/calc.Hour] }
+	return func(age units.Millis) float64 { return hours[age/units.Hour] }
 }
 
 func TestGuardsAFloodIntoOnePartitionIsDatedAndBlamed(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(testsize.Pick(4, 40)) {
 		random := rand.New(rand.NewPCG(seed, 188))
-		script, flood := calc.Millis(5000+random.IntN(10_000)), 5e6+1.5e7*random.Float64()
+		script, flood := units.Millis(5000+random.IntN(10_000)), 5e6+1.5e7*random.Float64()
 		usual := restless(random, 1e5)
 		partitions := slices.Repeat([]writes{usual}, 3+random.IntN(7))
 		with := func(partitions []writes) *cluster {
@@ -91,7 +91,7 @@ func TestGuardsAFloodIntoOnePartitionIsDatedAndBlamed(t *testing.T) {
 		assert.False(t, r.AtRisk, "seed %d: %s", seed, screen)
 		assert.NotContains(t, screen, "flood")
 
-		partitions[0] = usual.since(calc.Millis(120+random.IntN(600))*calc.Second, flood)
+		partitions[0] = usual.since(units.Millis(120+random.IntN(600))*units.Second, flood)
 		c := with(partitions)
 		c.Topics[1].Config["retention.ms"], c.Topics[1].Config["segment.ms"] = "518400000", "604800000" // it has a day of expired records
 		lead, screen, r := c.lead(t)
@@ -107,22 +107,22 @@ func TestGuardsAFloodIntoOnePartitionIsDatedAndBlamed(t *testing.T) {
 func TestGuardsOnlyAnUnusualSecondSizeWithholdsTheAllClear(t *testing.T) {
 	t.Parallel()
 	usual := evenly(5e5)
-	nightly := func(age calc.Millis) float64 { // it began an hour ago
-		if (age+23*calc.Hour)%day >= 22*calc.Hour {
+	nightly := func(age units.Millis) float64 { // it began an hour ago
+		if (age+23*units.Hour)%day >= 22*units.Hour {
 			return 5e6
 		}
 		return 1e5
 	}
 	for name, test := range map[string]struct {
 		orders  writes
-		script  calc.Millis
+		script  units.Millis
 		verdict scan.Verdict
 	}{
-		"steady":                       {usual, 7 * calc.Second, scan.Fits},
-		"a slow script":                {usual, 110 * calc.Second, scan.Fits},
-		"a nightly job":                {nightly, 15 * calc.Second, scan.Fits},
-		"a flood begins":               {usual.since(0, 1e7), 7 * calc.Second, scan.Unknown},
-		"it begins with a slow script": {usual.since(0, 1e7), 110 * calc.Second, scan.Unknown},
+		"steady":                       {usual, 7 * units.Second, scan.Fits},
+		"a slow script":                {usual, 110 * units.Second, scan.Fits},
+		"a nightly job":                {nightly, 15 * units.Second, scan.Fits},
+		"a flood begins":               {usual.since(0, 1e7), 7 * units.Second, scan.Unknown},
+		"it begins with a slow script": {usual.since(0, 1e7), 110 * units.Second, scan.Unknown},
 	} {
 		c := listedCluster(1).addListed("orders", test.script, test.orders).addListed("audit", test.script, evenly(3e5))
 		_, screen, r := c.lead(t)
@@ -138,7 +138,7 @@ func TestGuardsOnlyAnUnusualSecondSizeWithholdsTheAllClear(t *testing.T) {
 func TestGuardsADistantAlarmDoesNotHideASecondSize(t *testing.T) {
 	t.Parallel()
 	for flood, mentions := range map[float64]bool{0: false, 2e7: true} {
-		c := listedCluster(1).addListed("orders", 7*calc.Second, evenly(3e5).since(0, flood)).addListed("audit", 7*calc.Second, evenly(5e5))
+		c := listedCluster(1).addListed("orders", 7*units.Second, evenly(3e5).since(0, flood)).addListed("audit", 7*units.Second, evenly(5e5))
 		c.Topics[1].Config["retention.ms"] = "-1"
 		_, screen, r := c.lead(t)
 		require.True(t, r.AtRisk, screen)
@@ -153,15 +153,15 @@ func TestGuardsAMoveThatDoesNotFitIsFoundWhicheverReplicaLeads(t *testing.T) {
 	for seed := range uint64(testsize.Pick(12, 100)) {
 		random := rand.New(rand.NewPCG(seed, 189))
 		leader, dirs, hasLog := int32(1+seed%2), 1+random.IntN(2), seed%3 > 0
-		rate, copiedShare := calc.Bytes(1e5+random.IntN(4e5)), random.Float64()*0.7
+		rate, copiedShare := units.Bytes(1e5+random.IntN(4e5)), random.Float64()*0.7
 		for _, fits := range []bool{true, false} {
-			var left calc.Bytes
+			var left units.Bytes
 			c := newCluster(3, dirs, 2e12).add(topic{name: "orders", rate: rate, age: 7 * day, edit: func(p *snapshot.Partition) {
 				whole := p.Logs[0].Bytes
 				p.Replicas, p.Leader, p.ISR, p.Adding, p.Removing = []int32{2, 3, 1}, &leader, []int32{1, 2}, []int32{2, 3}, []int32{1}
 				p.Logs, left = []snapshot.Log{{Broker: 1, Bytes: whole}, {Broker: 2, Bytes: whole}}, whole
 				if hasLog {
-					p.Logs = append(p.Logs, snapshot.Log{Broker: 3, Bytes: calc.Bytes(float64(whole) * copiedShare)})
+					p.Logs = append(p.Logs, snapshot.Log{Broker: 3, Bytes: units.Bytes(float64(whole) * copiedShare)})
 					left -= p.Logs[2].Bytes
 				}
 			}})
@@ -189,11 +189,11 @@ func TestGuardsASecondSizeThatFellHidesNoFlood(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 190))
 		usual, flood := restless(random, 1e5), 1e7+1e7*random.Float64()
 		if seed%2 == 1 {
-			usual = usual.during(minutes(random, 26*60, 40*60), 20*calc.Minute, flood)
+			usual = usual.during(minutes(random, 26*60, 40*60), 20*units.Minute, flood)
 		}
 		partitions := slices.Repeat([]writes{usual}, 1+random.IntN(3))
 		shrunk := func() *cluster {
-			c := listedCluster(1).addListed("orders", 7*calc.Second, partitions...).addListed("audit", 7*calc.Second, evenly(3e5))
+			c := listedCluster(1).addListed("orders", 7*units.Second, partitions...).addListed("audit", 7*units.Second, evenly(3e5))
 			log := &c.Topics[0].Partitions[0].Logs[0]
 			*log.LaterBytes -= log.Segments[0].Bytes
 			return c
@@ -216,20 +216,20 @@ func TestGuardsAFloodInBurstsIsDatedInAPause(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(testsize.Pick(3, 30)) {
 		random := rand.New(rand.NewPCG(seed, 191))
-		const lasts, rate = 10 * calc.Second, 2.5e7 // a burst nearly fills a segment
-		period := calc.Millis(4+random.IntN(5)) * 10 * calc.Second
+		const lasts, rate = 10 * units.Second, 2.5e7 // a burst nearly fills a segment
+		period := units.Millis(4+random.IntN(5)) * 10 * units.Second
 		flood, began := rate*float64(lasts)/float64(period), minutes(random, 20, 40)
 		usual := restless(random, 1e4)
 		bursts := usual.every(period, 2*lasts, lasts, rate)
-		c := listedCluster(1).addListed("orders", 7*calc.Second, func(age calc.Millis) float64 {
+		c := listedCluster(1).addListed("orders", 7*units.Second, func(age units.Millis) float64 {
 			if age < began {
 				return bursts(age)
 			}
 			return usual(age)
 		})
-		c.capacity = c.Topics[0].Partitions[0].Logs[0].Bytes + calc.Bytes(flood*600)
+		c.capacity = c.Topics[0].Partitions[0].Logs[0].Bytes + units.Bytes(flood*600)
 		_, screen, r := c.lead(t)
 		require.True(t, r.AtRisk, "seed %d: %s", seed, screen)
-		assert.InEpsilon(t, int64(10*calc.Minute), int64(*r.LogDirs[0].FullIn.Earliest), 0.4, "seed %d: %s", seed, screen)
+		assert.InEpsilon(t, int64(10*units.Minute), int64(*r.LogDirs[0].FullIn.Earliest), 0.4, "seed %d: %s", seed, screen)
 	}
 }

@@ -10,25 +10,25 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // risen multiplies the traffic of a partition with a history by a factor, from an age on.
-func risen(age calc.Millis, factor calc.Offset) func(*snapshot.Partition) {
+func risen(age units.Millis, factor units.Offset) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		from := p.Lookups[slices.IndexFunc(p.Lookups, func(l snapshot.Lookup) bool { return l.Time >= now-age })].Offset
-		raise := func(o *calc.Offset) { *o += max(*o-from, 0) * (factor - 1) }
+		raise := func(o *units.Offset) { *o += max(*o-from, 0) * (factor - 1) }
 		for i := range p.Lookups {
 			raise(&p.Lookups[i].Offset)
 		}
 		for i := range p.Readings {
 			r := &p.Readings[i]
 			raise(&r.End)
-			r.Stable, r.Bytes = r.End, calc.Bytes(r.End-r.Start)*recordBytes
+			r.Stable, r.Bytes = r.End, units.Bytes(r.End-r.Start)*recordBytes
 		}
 		raise(&p.Newest.Offset)
 		for i := range p.Logs {
@@ -53,7 +53,7 @@ func TestRiseIsNamedAndDrawn(t *testing.T) {
 func TestPurgedTopics(t *testing.T) {
 	hollow := func(p *snapshot.Partition) {
 		for i := range p.Readings {
-			p.Readings[i].Bytes += 40 * calc.MiB
+			p.Readings[i].Bytes += 40 * units.MiB
 		}
 		p.Logs[0].Bytes = p.Readings[2].Bytes
 	}
@@ -62,14 +62,14 @@ func TestPurgedTopics(t *testing.T) {
 		topic
 		want scan.Verdict
 	}{
-		"Kafka Streams":                    {topic{age: 20 * calc.Second, config: streams}, scan.Fits},
-		"with a retention":                 {topic{age: 20 * calc.Second, config: "retention.ms=7d segment.bytes=50MiB", edit: hollow}, scan.Fits},
+		"Kafka Streams":                    {topic{age: 20 * units.Second, config: streams}, scan.Fits},
+		"with a retention":                 {topic{age: 20 * units.Second, config: "retention.ms=7d segment.bytes=50MiB", edit: hollow}, scan.Fits},
 		"the application has stopped":      {topic{age: 3 * hour, config: streams}, scan.Fills},
-		"a new topic":                      {topic{age: 20 * calc.Second, config: streams, young: true}, scan.Fits},
-		"never purged":                     {topic{age: 5 * calc.Minute, config: streams, young: true}, scan.Unknown},
-		"purged once":                      {topic{name: "t", age: 20 * calc.Second, config: "retention.ms=7d", edit: hollow}, scan.Fills},
-		"purged once, without a retention": {topic{name: "t", age: 20 * calc.Second, config: streams}, scan.Unknown},
-		"a batch after everything expired": {topic{age: 20 * calc.Second, config: "retention.ms=3d"}, scan.Fills},
+		"a new topic":                      {topic{age: 20 * units.Second, config: streams, young: true}, scan.Fits},
+		"never purged":                     {topic{age: 5 * units.Minute, config: streams, young: true}, scan.Unknown},
+		"purged once":                      {topic{name: "t", age: 20 * units.Second, config: "retention.ms=7d", edit: hollow}, scan.Fills},
+		"purged once, without a retention": {topic{name: "t", age: 20 * units.Second, config: streams}, scan.Unknown},
+		"a batch after everything expired": {topic{age: 20 * units.Second, config: "retention.ms=3d"}, scan.Fills},
 	} {
 		c.name, c.rate = cmp.Or(c.name, "app-repartition"), 1e6
 		r := newCluster(1, 1, 100*GiB).add(c.topic).scan(t)
@@ -82,7 +82,7 @@ func TestPurgedTopics(t *testing.T) {
 }
 
 func TestPausedProducersGiveNoAllClear(t *testing.T) {
-	verdict := func(silence calc.Millis, disk calc.Bytes) scan.Verdict {
+	verdict := func(silence units.Millis, disk units.Bytes) scan.Verdict {
 		pause := func(p *snapshot.Partition) {
 			for i := range p.Readings {
 				at := p.Readings[i].At
@@ -104,9 +104,9 @@ func TestPausedProducersGiveNoAllClear(t *testing.T) {
 func TestTableShowsASurge(t *testing.T) {
 	surge := func(p *snapshot.Partition) {
 		for i := range p.Readings {
-			seconds := int64((p.Readings[2].At - p.Readings[i].At) / calc.Second)
-			p.Readings[i].End = p.Readings[2].End - calc.Offset(60*seconds)
-			p.Readings[i].Bytes = p.Readings[2].Bytes - calc.Bytes(60_000*seconds)
+			seconds := int64((p.Readings[2].At - p.Readings[i].At) / units.Second)
+			p.Readings[i].End = p.Readings[2].End - units.Offset(60*seconds)
+			p.Readings[i].Bytes = p.Readings[2].Bytes - units.Bytes(60_000*seconds)
 		}
 	}
 	r := newCluster(1, 1, TiB).add(topic{name: "t", rate: 2e3, age: 5 * hour, config: "cleanup.policy=compact", edit: surge}).scan(t)
@@ -136,7 +136,7 @@ func TestHiddenTopicsGrow(t *testing.T) {
 	c.Topics[0].Hidden, c.Topics[0].Config, c.Topics[0].PartitionCount = true, nil, 0
 	r := c.scan(t)
 	require.True(t, r.AtRisk)
-	assert.InEpsilon(t, int64(25*calc.Minute), int64(*r.LogDirs[0].FullIn.Earliest), 0.05)
+	assert.InEpsilon(t, int64(25*units.Minute), int64(*r.LogDirs[0].FullIn.Earliest), 0.05)
 }
 
 func TestStorageOfOtherSystemsIsUnknown(t *testing.T) {
@@ -176,7 +176,7 @@ func TestReportedTieringBeatsTheGuessedVersion(t *testing.T) {
 }
 
 func TestAChangeOfTrafficIsStatedOnce(t *testing.T) {
-	for _, capacity := range []calc.Bytes{TiB, 10 * TiB} { // it fills the disk, or does not
+	for _, capacity := range []units.Bytes{TiB, 10 * TiB} { // it fills the disk, or does not
 		c := newCluster(1, 1, capacity).add(topic{name: "orders", rate: 1e6, age: 7 * day, history: true, edit: risen(6*hour, 3)})
 		a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), answer.Scan{})
 		require.NoError(t, err)

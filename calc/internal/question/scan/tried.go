@@ -6,37 +6,37 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file calculates the space that the what-ifs free: the difference between the forecasts with and without them, just after the deletion.
 
 // After is a log directory just after the what-ifs have deleted records.
 type After struct {
-	Freed  calc.Bytes   // on its volume
-	Shares []calc.Bytes // in the order of [LogDir.Shares]
+	Freed  units.Bytes   // on its volume
+	Shares []units.Bytes // in the order of [LogDir.Shares]
 }
 
 // tried is the effect of the what-ifs that lower a retention. The zero value has none.
 type tried struct {
-	freed     map[*logDir][layers]calc.Bytes
-	total     calc.Bytes
+	freed     map[*logDir][layers]units.Bytes
+	total     units.Bytes
 	estimated bool   // a freed size rests on an estimated throughput
 	unknown   bool   // the input does not show what some change frees
 	obstacle  string // a sentence about the largest topic on which retention does not run, or ""
 	lowered   bool
 }
 
-func (t *tried) freedIn(d *logDir) calc.Bytes {
+func (t *tried) freedIn(d *logDir) units.Bytes {
 	freed := t.freed[d]
 	return sum(freed[:]...)
 }
 
-func (t *tried) freedOn(v *volume) (freed calc.Bytes) {
+func (t *tried) freedOn(v *volume) (freed units.Bytes) {
 	for _, d := range v.dirs {
 		freed = sum(freed, t.freedIn(d))
 	}
@@ -71,7 +71,7 @@ func isTighter[T ~int64](limit, other T) bool { return limit >= 0 && (other < 0 
 
 // try measures the effect of the what-ifs. It needs the times of the forecast.
 func (m *model) try() {
-	effect := tried{freed: map[*logDir][layers]calc.Bytes{}}
+	effect := tried{freed: map[*logDir][layers]units.Bytes{}}
 	without, with := m.newForecaster(), m.newForecaster()
 	for _, t := range m.largest {
 		if !t.lowersRetention() {
@@ -132,18 +132,18 @@ func (r *Result) freedText() string {
 	case len(r.LogDirs) == 1:
 		return r.Units.Size(t.total)
 	case r.Brokers > 1 && r.model.isAlikeOnAllBrokers(t.freedIn):
-		return fmt.Sprintf("%s per broker", r.Units.Size(t.total/calc.Bytes(r.Brokers)))
+		return fmt.Sprintf("%s per broker", r.Units.Size(t.total/units.Bytes(r.Brokers)))
 	}
 	return fmt.Sprintf("%s in total", r.Units.Size(t.total))
 }
 
 // isAlikeOnAllBrokers reports whether the sum of some size is within a twentieth on all brokers.
-func (m *model) isAlikeOnAllBrokers(size func(*logDir) calc.Bytes) bool {
-	sums := map[*snapshot.Broker]calc.Bytes{}
+func (m *model) isAlikeOnAllBrokers(size func(*logDir) units.Bytes) bool {
+	sums := map[*snapshot.Broker]units.Bytes{}
 	for _, d := range m.dirs {
 		sums[d.Broker] = sum(sums[d.Broker], size(d))
 	}
-	least, most := calc.Bytes(calc.Never), calc.Bytes(0)
+	least, most := units.Bytes(units.Never), units.Bytes(0)
 	for _, bytes := range sums {
 		least = min(least, bytes)
 		most = max(most, bytes)
@@ -197,8 +197,8 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	}
 	moved := m.movedFrom()
 	// The volumes already count the moves as done, and the deletions as not yet done.
-	before := func(d *LogDir) calc.Bytes { return d.dir.volume.used() + moved[d.dir.volume] }
-	after := func(d *LogDir) calc.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
+	before := func(d *LogDir) units.Bytes { return d.dir.volume.used() + moved[d.dir.volume] }
+	after := func(d *LogDir) units.Bytes { return d.dir.volume.used() - m.tried.freedOn(d.dir.volume) }
 	from, to := r.fullestBy(before), r.fullestBy(after)
 	if worst := &r.LogDirs[0]; worst.fillsUp() { // a disk that still fills up matters more than the fullest
 		from, to = worst, worst
@@ -247,7 +247,7 @@ func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
 
 // peakAfterDrop returns the highest usage of a volume once the what-ifs have freed their space, or 0 without a forecast. The forecast
 // itself starts with today's usage.
-func (m *model) peakAfterDrop(d *LogDir) calc.Bytes {
+func (m *model) peakAfterDrop(d *LogDir) units.Bytes {
 	if d.Peak == nil {
 		return 0
 	}
@@ -264,7 +264,7 @@ func (m *model) peakAfterDrop(d *LogDir) calc.Bytes {
 }
 
 // peak returns the highest usage of the volume in the forecast, or 0 if there is none.
-func (d *LogDir) peak() calc.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }
+func (d *LogDir) peak() units.Bytes { return valueOf(cmp.Or(d.VolumePeak, d.Peak)) }
 
 // rise is [Result.shift] for what-ifs that let a disk grow by over a tenth, if the forecast gives no verdict.
 func (r *Result) rise() (s brief.Shift, ok bool) {
@@ -282,8 +282,8 @@ func (r *Result) rise() (s brief.Shift, ok bool) {
 }
 
 // movedFrom returns the bytes that the moves among the what-ifs take from each volume. They are negative for a destination.
-func (m *model) movedFrom() map[*volume]calc.Bytes {
-	moved := map[*volume]calc.Bytes{}
+func (m *model) movedFrom() map[*volume]units.Bytes {
+	moved := map[*volume]units.Bytes{}
 	for _, mv := range m.moved {
 		moved[mv.to.volume] -= mv.size()
 		if i := slices.IndexFunc(m.dirs, func(d *logDir) bool { return d.Broker.ID == mv.Broker && d.Index == mv.Dir }); i >= 0 {

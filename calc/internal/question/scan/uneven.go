@@ -5,28 +5,28 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/balance"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds disks that a reassignment would relieve. It needs only today's sizes.
 
 // leastUneven is the minimum size by which the fullest disk must exceed the average to be worth a finding.
-const leastUneven = 64 * calc.MiB
+const leastUneven = 64 * units.MiB
 
 // mostBalanced is the largest total size that is balanced, 1 EiB. It leaves room for sums in 64 bits.
-const mostBalanced calc.Bytes = 1 << 60
+const mostBalanced units.Bytes = 1 << 60
 
 // spread is how the data is spread over the volumes.
 type spread struct {
 	fullest, emptiest *volume
-	helps             bool        // balancing takes a tenth from the fullest
-	balanced          brief.Level // of the fullest volume afterwards, if it helps
-	mostFreed         *calc.Bytes // on the fullest volume, if whole replicas are too large for balancing to help
+	helps             bool         // balancing takes a tenth from the fullest
+	balanced          brief.Level  // of the fullest volume afterwards, if it helps
+	mostFreed         *units.Bytes // on the fullest volume, if whole replicas are too large for balancing to help
 }
 
 // level returns the usage of a volume.
@@ -56,16 +56,16 @@ func (m *model) findSpread() *spread {
 		return nil
 	}
 	disks, loads := m.balancedDisks(volumes)
-	var used, size calc.Bytes
+	var used, size units.Bytes
 	for i, load := range loads {
 		used = sum(used, load)
-		size = sum(size, calc.Bytes(disks[i].Weight))
+		size = sum(size, units.Bytes(disks[i].Weight))
 	}
 	if used == 0 || max(used, size) > mostBalanced { // there is nothing to balance, or the sums could overflow
 		return nil
 	}
 	const million = int64(1_000_000)
-	share := func(i int) int64 { return scaled(million, loads[i], calc.Bytes(disks[i].Weight)) }
+	share := func(i int) int64 { return scaled(million, loads[i], units.Bytes(disks[i].Weight)) }
 	ends := func() (emptiest, fullest int) {
 		for i := range loads {
 			if !disks[i].Closed && (disks[emptiest].Closed || share(i) < share(emptiest)) {
@@ -113,7 +113,7 @@ func (m *model) findSpread() *spread {
 
 // balancedDisks returns the volumes as the planner sees them, and their usage. One of unknown capacity counts like the largest.
 // Other data counts only from a tenth of a volume on, so that the rounded figures of df -h decide nothing.
-func (m *model) balancedDisks(volumes []*volume) (disks []balance.Disk, loads []calc.Bytes) {
+func (m *model) balancedDisks(volumes []*volume) (disks []balance.Disk, loads []units.Bytes) {
 	brokers := map[*snapshot.Broker]int{}
 	largest := slices.MaxFunc(volumes, func(a, b *volume) int { return cmp.Compare(a.total, b.total) }).total
 	for _, v := range volumes {
@@ -121,7 +121,7 @@ func (m *model) balancedDisks(volumes []*volume) (disks []balance.Disk, loads []
 		if _, seen := brokers[b]; !seen {
 			brokers[b] = len(brokers)
 		}
-		d := balance.Disk{Broker: brokers[b], Weight: int64(cmp.Or(v.total, largest, calc.TiB)), Room: calc.Bytes(calc.Never)}
+		d := balance.Disk{Broker: brokers[b], Weight: int64(cmp.Or(v.total, largest, units.TiB)), Room: units.Bytes(units.Never)}
 		d.Closed = m.isAllCordoned(v)
 		if v.outside() > v.total/10 {
 			d.Other = v.outside()
@@ -153,7 +153,7 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 		var partitions []balance.Partition
 		for i := range t.partitions {
 			part := &t.partitions[i]
-			p := balance.Partition{Peak: calc.Bytes(calc.Never), Rate: 1}
+			p := balance.Partition{Peak: units.Bytes(units.Never), Rate: 1}
 			for k := range part.replicas {
 				r := &part.replicas[k]
 				disk, known := index[r.dir.volume]

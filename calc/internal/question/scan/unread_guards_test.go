@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
@@ -29,12 +29,12 @@ func TestGuardsNoQuestionHidesTheLossOfUnreadRecords(t *testing.T) {
 		require.NoError(t, err)
 		return oneLine(append(a.Brief().Findings, a.Brief().Cause)...)
 	}
-	ofOrders := func(settings ...calc.Pair) *answer.Scenario {
+	ofOrders := func(settings ...core.Pair) *answer.Scenario {
 		return answer.Load(answer.Input{Files: files, Topic: "orders", Settings: settings})
 	}
 	for retention, isUnread := range map[string]bool{"1d": true, "6d": false} {
-		plain, named := calc.Pair{Key: "retention.ms", Value: retention}, calc.Pair{Key: "orders:retention.ms", Value: retention}
-		selected, typedToday := ofOrders(plain), ofOrders(calc.Pair{Key: "retention.ms", Value: "7d"})
+		plain, named := core.Pair{Key: "retention.ms", Value: retention}, core.Pair{Key: "orders:retention.ms", Value: retention}
+		selected, typedToday := ofOrders(plain), ofOrders(core.Pair{Key: "retention.ms", Value: "7d"})
 		exported, err := answer.Export(t.Context(), answer.Change{After: selected}, export.KafkaConfigs)
 		require.NoError(t, err)
 		for name, text := range map[string]string{

@@ -7,13 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/throttle"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
@@ -36,8 +37,8 @@ func (m *model) dirNamed(name string) *logDir {
 
 func (d *logDir) flag() string { return place{d.Broker, d.LogDir}.flag() }
 
-func (mv move) setting() calc.Pair {
-	return calc.Pair{Key: fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), Value: mv.to.flag()}
+func (mv move) setting() core.Pair {
+	return core.Pair{Key: fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), Value: mv.to.flag()}
 }
 
 // changeLogDirs resizes volumes and moves replicas.
@@ -51,7 +52,7 @@ func (m *model) changeLogDirs() (problems []error) {
 			apply = m.resize
 		}
 		if problem, hint := apply(p); problem != "" {
-			problems = append(problems, &calc.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
 	}
 	return problems
@@ -60,13 +61,13 @@ func (m *model) changeLogDirs() (problems []error) {
 const unknownDir = "no such log directory is online"
 
 // resize applies a what-if such as 2:/data:disk=2TiB. The used space of the volume stays the same.
-func (m *model) resize(p calc.Pair) (problem, hint string) {
+func (m *model) resize(p core.Pair) (problem, hint string) {
 	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
-	size, err := calc.ParseBytes(p.Value)
+	size, err := units.ParseBytes(p.Value)
 	switch {
 	case d == nil:
 		return unknownDir, "name it as BROKER:PATH"
-	case err != nil || size < calc.MiB: // such as 500, which is in bytes
+	case err != nil || size < units.MiB: // such as 500, which is in bytes
 		return "is not the size of a disk", "specify one with a unit, such as 2TiB"
 	}
 	if m.disk == 0 && d.Total == nil { // neither disk=SIZE nor a measurement gives a capacity, so this size selects GB or GiB
@@ -87,7 +88,7 @@ func (m *model) replacesCapacity(dir string) bool {
 }
 
 // moveReplica applies a what-if such as orders-0@1:move=2:/data. The replica and its size then count in the destination.
-func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
+func (m *model) moveReplica(p core.Pair) (problem, hint string) {
 	to := m.dirNamed(p.Value)
 	if to == nil {
 		return unknownDir, "name it as BROKER:PATH"
@@ -113,7 +114,7 @@ func (m *model) moveReplica(p calc.Pair) (problem, hint string) {
 		r.dir = to
 		for _, part := range []struct {
 			*logDir
-			bytes calc.Bytes
+			bytes units.Bytes
 		}{{from, -r.size()}, {to, r.size()}} {
 			part.Replicas += part.bytes
 			part.volume.replicas += part.bytes
@@ -145,7 +146,7 @@ func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
 
 // Change is a group of what-ifs that one command carries out, or a single what-if that has no command.
 type Change struct {
-	Settings []calc.Pair
+	Settings []core.Pair
 	Note     string // conditions and side effects
 	Loss     string // "" if no record is deleted
 	Commands []string
@@ -176,12 +177,12 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 	for _, text := range r.WhatIf {
 		key, value, _ := strings.Cut(text, "=")
 		name, config, _ := names.CutTopic(key)
-		c := Change{Settings: []calc.Pair{{Key: key, Value: value}}}
-		row, _, known := calc.SettingOf(config)
+		c := Change{Settings: []core.Pair{{Key: key, Value: value}}}
+		row, _, known := core.SettingOf(config)
 		// Only TOPIC:key with a topic config of Kafka has a command. Partsize's own keys and broker configs have none.
 		isTopicConfig := known && !row.Own && !row.Broker
 		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && isTopicConfig {
-			m.addCommands(&c, m.topics[i], calc.Pair{Key: config, Value: value})
+			m.addCommands(&c, m.topics[i], core.Pair{Key: config, Value: value})
 		}
 		if c.Loss != "" && !mayDelete {
 			c.Commands, c.Undo = nil, nil
@@ -195,10 +196,10 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 
 // addCommands adds the commands that change a topic's config. If the change could delete unknown data or an application's state, it adds
 // only a note.
-func (m *model) addCommands(c *Change, t *topic, p calc.Pair) {
-	var in calc.Input
+func (m *model) addCommands(c *Change, t *topic, p core.Pair) {
+	var in core.Input
 	_ = in.Set(p.Key, p.Value) // readSettings has checked it
-	row, _, _ := calc.SettingOf(p.Key)
+	row, _, _ := core.SettingOf(p.Key)
 	p.Key = row.Key // a topic does not accept a broker's key, such as log.retention.hours
 	p.Value, _ = in.KafkaValue(p.Key)
 	log := t.today.log

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -15,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the table cells and short phrases that the text, the Markdown and the page share.
@@ -42,11 +42,11 @@ func (r *Result) FullInText(v Verdict, full Period) string {
 
 const unknown = "unknown" //text:yes
 
-func roundedDown(t calc.Millis) string { return format.RoundedDown(t) }
+func roundedDown(t units.Millis) string { return format.RoundedDown(t) }
 
-func roundedUp(t calc.Millis) string { return format.RoundedUp(t) }
+func roundedUp(t units.Millis) string { return format.RoundedUp(t) }
 
-func timeRange(earliest, latest calc.Millis) string { return format.TimeRange(earliest, latest) }
+func timeRange(earliest, latest units.Millis) string { return format.TimeRange(earliest, latest) }
 
 // scope returns the time and the extent of the snapshot.
 func (r *Result) scope() string {
@@ -91,7 +91,7 @@ func (r *Result) NoFindings() string {
 	return advice.NoFindings("")
 }
 
-func (r *Result) size(b *calc.Bytes) string {
+func (r *Result) size(b *units.Bytes) string {
 	if b == nil {
 		return unknown
 	}
@@ -157,7 +157,7 @@ func (r *Result) topicTable(most int) (t layout.Table) {
 		t.Rows = append(t.Rows, row)
 	}
 	if rest := r.Topics[len(t.Rows)-1:]; len(rest) > 0 {
-		var size calc.Bytes
+		var size units.Bytes
 		for _, topic := range rest {
 			size += valueOf(topic.Bytes)
 		}
@@ -173,9 +173,9 @@ func (r *Result) topicTable(most int) (t layout.Table) {
 func (r *Result) ThroughputText(t *Topic) string {
 	switch {
 	case t.Surge != nil: // the scan has seen over three times the mean
-		return fmt.Sprintf("%s now", r.Units.Rate(calc.ByteRate(*t.Surge)))
+		return fmt.Sprintf("%s now", r.Units.Rate(units.ByteRate(*t.Surge)))
 	case t.Produce != nil:
-		return r.Units.Rate(calc.ByteRate(*t.Produce))
+		return r.Units.Rate(units.ByteRate(*t.Produce))
 	case t.Records != nil:
 		return fmt.Sprintf("%s records/s", textfmt.Number(*t.Records))
 	}
@@ -188,7 +188,7 @@ func (r *Result) OldestText(t *Topic) string {
 		return ""
 	}
 	age := roundedDown(*t.Oldest)
-	if *t.Oldest < 10*calc.Day { // without the hours, it would seem well below its retention
+	if *t.Oldest < 10*units.Day { // without the hours, it would seem well below its retention
 		age = format.Duration(*t.Oldest)
 	}
 	if r.isOldestLowerBound(t.Name) {
@@ -204,7 +204,7 @@ func (r *Result) isOldestLowerBound(name string) bool {
 		return false
 	}
 	i, found := slices.BinarySearchFunc(r.model.topics, name, func(t *topic, name string) int { return strings.Compare(t.Name, name) })
-	return found && r.model.topics[i].estimate.Oldest != nil && r.model.topics[i].estimate.Oldest.High == calc.Never
+	return found && r.model.topics[i].estimate.Oldest != nil && r.model.topics[i].estimate.Oldest.High == units.Never
 }
 
 // ExpectedText returns a topic's expected size, such as "405–425 GiB", or "" if it has none.
@@ -292,6 +292,6 @@ func sentences(all ...string) string {
 const sizesNote = "Topic sizes include all replicas; throughput does not."
 
 // DayOf returns the date of a Unix time, such as "13 Oct 2026".
-func DayOf(at calc.Millis) string {
+func DayOf(at units.Millis) string {
 	return time.UnixMilli(int64(at)).UTC().Format("2 Jan 2006") //text:no
 }

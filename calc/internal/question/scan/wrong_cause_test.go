@@ -9,17 +9,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/question/scan"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // piece is a partition with one replica.
 type piece struct {
 	broker int32
-	size   calc.Bytes
+	size   units.Bytes
 	edit   func(*snapshot.Partition)
 }
 
@@ -27,7 +27,7 @@ type piece struct {
 func (c *cluster) addPieces(t topic, pieces ...piece) *cluster {
 	var partitions []snapshot.Partition
 	for i, piece := range pieces {
-		t.rate, t.history, t.edit = piece.size/calc.Bytes(t.age/calc.Second), true, piece.edit
+		t.rate, t.history, t.edit = piece.size/units.Bytes(t.age/units.Second), true, piece.edit
 		c.add(t)
 		p := c.Topics[len(c.Topics)-1].Partitions[0]
 		p.ID, p.Replicas[0], p.Logs[0].Broker = int32(i), piece.broker, piece.broker
@@ -153,7 +153,7 @@ func TestGuardsAFullDiskDoesNotHideTheFailureOfAnotherBroker(t *testing.T) {
 	assert.Contains(t, oneLine(r.Summary), "Broker 2 has run out of disk space. /data/a on broker 1 is full.")
 
 	full := healthy
-	full.capacity = calc.Bytes(full.days) * GiB
+	full.capacity = units.Bytes(full.days) * GiB
 	own := strings.NewReplacer("2026-10-13 14:20", "2026-03-30 12:00", "/data/a", full.dir).Replace(log)
 	_, r, screen := scanOf(t, []string{full.withoutTools(noBroker), "node.id=1\n" + own})
 	require.NotNil(t, r.Failure, screen)
@@ -196,7 +196,7 @@ func TestGuardsRecoveryStepsDoNotDisplaceTheLossOfAWhatIf(t *testing.T) {
 
 func TestGuardsFailedLookUpsDoNotHideBlockedRetention(t *testing.T) {
 	t.Parallel()
-	undated := func(age calc.Millis, size calc.Bytes) *cluster {
+	undated := func(age units.Millis, size units.Bytes) *cluster {
 		c := newCluster(1, 1, 1e12).addPieces(topic{name: "orders", age: age},
 			piece{1, size, func(p *snapshot.Partition) { p.Lookups, p.Newest = nil, nil }})
 		c.Gaps = []snapshot.Gap{{What: snapshot.GapTimestamps, Reason: snapshot.Failed, Detail: "no response in time", Topics: []string{"orders"}}}
@@ -211,7 +211,7 @@ func TestGuardsFailedLookUpsDoNotHideBlockedRetention(t *testing.T) {
 }
 
 // hangsAt stops the last stable offset after some percent of a log.
-func hangsAt(percent calc.Offset) func(*snapshot.Partition) {
+func hangsAt(percent units.Offset) func(*snapshot.Partition) {
 	return func(p *snapshot.Partition) {
 		last := p.Readings[2]
 		for i := range p.Readings {
@@ -228,7 +228,7 @@ func TestGuardsATransactionExplainsOnlyWhatItStops(t *testing.T) {
 	assert.Equal(t, scan.HotPartition, r.Cause.ID)
 
 	tiered := topic{name: "orders", age: 5 * day, config: "remote.storage.enable=true local.retention.ms=1d retention.ms=30d"}
-	for percent, want := range map[calc.Offset]string{0: scan.OpenTransaction, 90: scan.UploadLags, 100: scan.UploadLags} {
+	for percent, want := range map[units.Offset]string{0: scan.OpenTransaction, 90: scan.UploadLags, 100: scan.UploadLags} {
 		r = newCluster(1, 1, 1e12).addPieces(tiered, piece{1, 850e9, func(p *snapshot.Partition) {
 			hangsAt(percent)(p)
 			p.LocalStart = new(p.Readings[2].Start)
@@ -240,7 +240,7 @@ func TestGuardsATransactionExplainsOnlyWhatItStops(t *testing.T) {
 
 func TestASmallTopicThatFillsTheDiskHasItsFinding(t *testing.T) {
 	t.Parallel()
-	for _, size := range []calc.Bytes{2e9, 20e9} {
+	for _, size := range []units.Bytes{2e9, 20e9} {
 		c := newCluster(1, 1, 1e12).addPieces(topic{name: "base", age: 7 * day}, piece{1, 300e9, nil})
 		r := c.addPieces(topic{name: "orders", age: hour, young: true, config: "retention.ms=-1 retention.bytes=1TB"},
 			piece{1, size, nil}, piece{1, size, nil}).scan(t)
@@ -265,7 +265,7 @@ func TestGuardsAnEmptyBrokerExplainsOnlyWhatItCanTake(t *testing.T) {
 	crowded := func(brokers int) *cluster {
 		return newCluster(brokers, 1, 1e12).addPieces(orders, slices.Repeat([]piece{{1, 110e9, nil}}, 8)...)
 	}
-	for other, isEmpty := range map[calc.Bytes]bool{600e9: true, 850e9: false} {
+	for other, isEmpty := range map[units.Bytes]bool{600e9: true, 850e9: false} {
 		c := crowded(2)
 		c.outside[[2]int32{2, 0}] = other
 		assert.Equal(t, isEmpty, slices.Contains(found(c.scan(t)), scan.EmptyBroker), other)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // answer solves the question and describes the solution.
@@ -160,7 +161,7 @@ func (s *solver) addWrites(r *Solution, a *attempt) {
 }
 
 // sharedRetention returns retention.ms if all topics with throughput have the same, or nil.
-func sharedRetention(w *workload) (shared *calc.Millis) {
+func sharedRetention(w *workload) (shared *units.Millis) {
 	for _, p := range w.Profiles {
 		log := p.Scenario.Log()
 		if p.Rate == 0 {
@@ -189,7 +190,7 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 			hottest := &w.Profiles[t.Profiles[0]]
 			for _, k := range t.Profiles {
 				p := &w.Profiles[k]
-				row.Bytes += p.Peak * calc.Bytes(t.Replication)
+				row.Bytes += p.Peak * units.Bytes(t.Replication)
 				row.RemoteBytes += p.Remote // remote storage has one copy
 				if p.Rate > hottest.Rate {
 					hottest = p
@@ -220,7 +221,7 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 	}
 	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up. With an
 	// unlimited time, the size limit is the user's own, and stays.
-	if r.RetentionBytes != nil && a.neededLimits == nil && a.retention != calc.Unlimited && (cluster.HasDivisible(s.topics) || !s.guardsProtect(r, a)) {
+	if r.RetentionBytes != nil && a.neededLimits == nil && a.retention != units.Unlimited && (cluster.HasDivisible(s.topics) || !s.guardsProtect(r, a)) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
 			delete(t.Config, "retention.bytes")
@@ -232,11 +233,11 @@ func (s *solver) addTopics(r *Solution, a *attempt) {
 // guardsProtect reports whether the size limits of the topics keep every log directory from filling up. With skew they do
 // not, because all partitions may grow to the limit that the hottest needs.
 func (s *solver) guardsProtect(r *Solution, a *attempt) bool {
-	w, replicas := a.workload, map[int]calc.Bytes{}
+	w, replicas := a.workload, map[int]units.Bytes{}
 	for i, t := range r.Topics {
 		first := w.Profiles[w.Topics[i].Profiles[0]].Scenario
 		if guard, set := t.Config[sizeKey(first.Input())]; set {
-			replicas[i] = infer.Limited{Log: first.Log()}.Replica(calc.Bytes(guard))
+			replicas[i] = infer.Limited{Log: first.Log()}.Replica(units.Bytes(guard))
 		}
 	}
 	fullest, err := s.evaluate(a).WithSizes(replicas).Fullest(usage.LogDir, usage.NoFailure)
@@ -245,7 +246,7 @@ func (s *solver) guardsProtect(r *Solution, a *attempt) bool {
 
 // retentionConfig returns the solved retention time of a topic and the matching size limit: what its
 // hottest partition receives in that time. It also updates r.RetentionBytes.
-func retentionConfig(r *Solution, hottest calc.Scenario) map[string]int64 {
+func retentionConfig(r *Solution, hottest core.Scenario) map[string]int64 {
 	log := hottest.Log()
 	ms, guard := log.LocalRetention()
 	if ms >= 0 { // with an unlimited time, the size limit stays as it is
@@ -269,7 +270,7 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	// An empty Value says that a topic has no throughput. A size limit is solved without one, and so is the storage that a service
 	// reserves by the size limits. It is no assumption then.
 	if s.target == SizeLimit || s.ordersReservation() {
-		r.Assumed = slices.DeleteFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
+		r.Assumed = slices.DeleteFunc(r.Assumed, func(a core.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
 	for _, d := range s.assumed {
 		// The default of the setting that is solved for is not used.
@@ -277,12 +278,12 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 		solvedSize := (s.target == SizeLimit || a.neededLimits != nil) && d.Key == "retention.bytes"
 		solved := solvedTime || solvedSize
 		// An assumption that the simulation has listed already is not repeated.
-		if !solved && !slices.ContainsFunc(r.Assumed, func(o calc.Assumption) bool { return o.Key == d.Key }) {
+		if !solved && !slices.ContainsFunc(r.Assumed, func(o core.Assumption) bool { return o.Key == d.Key }) {
 			r.Assumed = append(r.Assumed, d)
 		}
 	}
 	// Preallocated index files use no space on a file system with sparse files, which the answer assumes.
-	if w.Preallocated/calc.Bytes(a.brokers) >= a.disk/1000 { // less than 0.1 % of the disk is not worth a mention
+	if w.Preallocated/units.Bytes(a.brokers) >= a.disk/1000 { // less than 0.1 % of the disk is not worth a mention
 		r.Assumed = append(r.Assumed, cluster.SparseFiles)
 	}
 	if i := slices.IndexFunc(w.Profiles, func(p cluster.Profile) bool { return uploadsFallBehind(p, 1) }); i >= 0 {
@@ -298,10 +299,10 @@ func (s *solver) addAssumptions(r *Solution, a *attempt) {
 	// listed as an assumption. Any other growth on the disks gets a warning.
 	switch {
 	case a.topics.Horizon == 0 && hasGrowth(w):
-		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
+		r.Assumed = append(r.Assumed, core.Assumption{Key: "horizon", Value: w.Horizon.Text(),
 			Why: "The answer covers the growth of the throughput until then. Set horizon to the time that you plan for."})
 	case a.topics.Horizon == 0 && remoteSize(w).Until > 0:
-		r.Assumed = append(r.Assumed, calc.Assumption{Key: "horizon", Value: w.Horizon.Text(),
+		r.Assumed = append(r.Assumed, core.Assumption{Key: "horizon", Value: w.Horizon.Text(),
 			Why: "Remote storage is still growing at the end of the simulation. Set horizon to see a later time."})
 	case w.growing():
 		r.growing = fmt.Sprintf("disk usage is still growing at horizon=%s, so the answer holds only until then", w.Horizon.Text())
@@ -342,7 +343,7 @@ func (s *solver) describe(a *attempt) *cluster.Description {
 // failureTime returns when the chart and the description show the failure. The sizes do not depend on it: they are for a failure at the
 // worst time. It is 1.5 times the time that the topics take to settle (the middle of a chart without growth), but within the first half
 // of the horizon. It is rounded down to whole intervals of the series, and is at least one interval.
-func failureTime(w *workload) calc.Millis {
+func failureTime(w *workload) units.Millis {
 	return max(w.Span, min(w.settled()*3/2, w.Horizon/2)) / w.Span * w.Span
 }
 
@@ -351,15 +352,15 @@ func chartOf(a *attempt) Chart {
 	const fewestPoints, mostPoints = 16, 256
 	w, o := a.workload, &a.limiting
 	// A directory that is 60 % full is shown as 60 % of the disk of a broker, which is the ratio of Scaled to Peak.
-	scaled := func(series []calc.Bytes) calc.Bytes {
-		return calc.Bytes(intmath.MulDiv(int64(slices.Max(series)), int64(o.Scaled), int64(max(o.Peak, 1))))
+	scaled := func(series []units.Bytes) units.Bytes {
+		return units.Bytes(intmath.MulDiv(int64(slices.Max(series)), int64(o.Scaled), int64(max(o.Peak, 1))))
 	}
 	points := len(o.Series)
 	if !hasGrowth(w) { // without growth, the rest of the horizon only repeats the steady state
 		points = min(points, max(fewestPoints, int(3*w.settled()/w.Span)+1)) // three times as long as the topics take to settle
 	}
 	group := (points + mostPoints - 1) / mostPoints // points of the series per point of the chart, which shows their maximum
-	chart := Chart{Span: w.Span * calc.Millis(group)}
+	chart := Chart{Span: w.Span * units.Millis(group)}
 	failure := failureTime(w) / chart.Span * chart.Span
 	if o.kind != Normal {
 		chart.FailureAt = &failure
@@ -367,7 +368,7 @@ func chartOf(a *attempt) Chart {
 	for from := 0; from < points; from += group {
 		to := min(from+group, points)
 		normal, usage := scaled(o.Before[from:to]), scaled(o.Series[from:to])
-		if calc.Millis(from)*w.Span < failure {
+		if units.Millis(from)*w.Span < failure {
 			usage = normal // the failure has not happened yet
 		}
 		chart.Normal = append(chart.Normal, normal)

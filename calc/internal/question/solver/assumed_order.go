@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
@@ -19,7 +19,7 @@ func (s *solver) assumeOrder(r *Solution) {
 	if r.request == nil {
 		return
 	}
-	ofRules := slices.DeleteFunc(provider.Assumptions(*r.request), func(a calc.Assumption) bool {
+	ofRules := slices.DeleteFunc(provider.Assumptions(*r.request), func(a core.Assumption) bool {
 		// The purchased throughput selects no storage, so it matters only if the service rejects the order.
 		return a.Key != "units" && names.WithoutTopic(a.Key) != "record.value" && (a.Key != "throughput" || r.Fits)
 	})
@@ -48,7 +48,7 @@ func (s *solver) blameAssumptions(r *Solution, a *attempt) {
 // acceptedOrder returns other values for what was assumed, with which the service accepts the answer. Each round fixes one violation.
 func (s *solver) acceptedOrder(r *Solution, a *attempt) (fix testedFix, found bool) {
 	const mostRounds = 6
-	var settings []calc.Pair
+	var settings []core.Pair
 	for round, offered := 0, r.offered; round < mostRounds; round++ {
 		i := slices.IndexFunc(offered, func(f provider.Fix) bool { return s.changesOnlyAssumed(r, f) })
 		if i < 0 {
@@ -59,7 +59,7 @@ func (s *solver) acceptedOrder(r *Solution, a *attempt) (fix testedFix, found bo
 			settings, changes = nil, changes[:1]
 		}
 		for _, p := range changes {
-			settings = append(slices.DeleteFunc(settings, func(old calc.Pair) bool { return old.Key == p.Key }), p)
+			settings = append(slices.DeleteFunc(settings, func(old core.Pair) bool { return old.Key == p.Key }), p)
 		}
 		other, err := s.with(settings...)
 		if err != nil {
@@ -88,9 +88,9 @@ func (s *solver) acceptedOrder(r *Solution, a *attempt) (fix testedFix, found bo
 // changesOnlyAssumed reports whether a service's fix leaves all that the user has specified as it is.
 func (s *solver) changesOnlyAssumed(r *Solution, f provider.Fix) bool {
 	isListed := func(key string) bool {
-		return slices.ContainsFunc(r.Assumed, func(a calc.Assumption) bool { return a.Key == key })
+		return slices.ContainsFunc(r.Assumed, func(a core.Assumption) bool { return a.Key == key })
 	}
-	isAssumed := func(p calc.Pair) bool {
+	isAssumed := func(p core.Pair) bool {
 		switch key := names.WithoutTopic(p.Key); key {
 		case "plan", "units", "throughput", "edition", "broker.size": // an option that only another plan uses is not listed
 			return isListed(key) || s.service.Option(key) == ""
@@ -103,12 +103,12 @@ func (s *solver) changesOnlyAssumed(r *Solution, f provider.Fix) bool {
 		}
 		return false
 	}
-	return len(s.changesOf(f)) > 0 && !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(s.changesOf(f), func(p calc.Pair) bool { return !isAssumed(p) })
+	return len(s.changesOf(f)) > 0 && !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(s.changesOf(f), func(p core.Pair) bool { return !isAssumed(p) })
 }
 
 // changesOf returns the settings of a service's fix, without the storage if that is solved for.
-func (s *solver) changesOf(f provider.Fix) []calc.Pair {
-	return slices.DeleteFunc(append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...), func(p calc.Pair) bool {
+func (s *solver) changesOf(f provider.Fix) []core.Pair {
+	return slices.DeleteFunc(append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...), func(p core.Pair) bool {
 		return s.target == Disk && (p.Key == "disk" || p.Key == "storage") && s.service.Option(p.Key) == ""
 	})
 }

@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file solves for the maximum size of autoscaling, with steps that keep up.
@@ -61,7 +62,7 @@ func (s *solver) lagsFromEmpty(d *cluster.Description) bool {
 
 // searchedBytes returns what an attempt needs, for a search that compares only that with [solver.limitAtAnyPace]. One that fails by its
 // pace counts as far too large.
-func (s *solver) searchedBytes(a *attempt) calc.Bytes {
+func (s *solver) searchedBytes(a *attempt) units.Bytes {
 	if a.lag != nil {
 		return 2 * s.limitAtAnyPace(a)
 	}
@@ -99,7 +100,7 @@ func (s *solver) withCloseCall(answer string, a *attempt) string {
 }
 
 // boughtDisk returns the disk of a broker before autoscaling.
-func (a *attempt) boughtDisk() calc.Bytes { return a.placement.Autoscaling.BoughtSize(a.disk) }
+func (a *attempt) boughtDisk() units.Bytes { return a.placement.Autoscaling.BoughtSize(a.disk) }
 
 // autoscaleCases gives each case the size that its disks reach. One whose steps do not keep up is above the limit.
 func (s *solver) autoscaleCases(r *Solution, a *attempt) {
@@ -126,7 +127,7 @@ func (s *solver) autoscaleCases(r *Solution, a *attempt) {
 }
 
 // MaximumOf returns the size that autoscaling allows in a solution, or 0.
-func MaximumOf(r *Solution) calc.Bytes {
+func MaximumOf(r *Solution) units.Bytes {
 	if len(r.diskCases) == 0 || r.diskCases[0].scaled == nil {
 		return 0
 	}
@@ -178,14 +179,14 @@ func (s *solver) explainLag(r *Solution, a *attempt) {
 }
 
 // higherMaximum returns the fix that raises the maximum of autoscaling, if that is enough.
-func (s *solver) higherMaximum(a *attempt, least calc.Bytes) (fix testedFix, ok bool) {
+func (s *solver) higherMaximum(a *attempt, least units.Bytes) (fix testedFix, ok bool) {
 	policy := a.placement.Autoscaling
 	if policy == nil || a.lag != nil {
 		return fix, false
 	}
-	for _, needed := range slices.Compact([]calc.Bytes{least, min(2*least, policy.Steps.Most), policy.Steps.Most}) {
+	for _, needed := range slices.Compact([]units.Bytes{least, min(2*least, policy.Steps.Most), policy.Steps.Most}) {
 		if setting, most, isSold := fit.HigherMaximum(*policy, needed, s.units); isSold && most > policy.Most {
-			if fix, ok = s.test(a, []calc.Pair{setting}); ok || !s.mayTryAgain(a) {
+			if fix, ok = s.test(a, []core.Pair{setting}); ok || !s.mayTryAgain(a) {
 				break
 			}
 		}

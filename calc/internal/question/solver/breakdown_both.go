@@ -6,11 +6,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // bothSums returns the sums for both placements side by side.
@@ -25,7 +25,7 @@ func (s *solver) sideBySide(both *placements) layout.Table {
 	if s.target == Brokers {
 		table.Add("  "+"Brokers", textfmt.Number(both.balanced.brokers), textfmt.Number(both.kafka.brokers)) //text:yes
 	}
-	unit := s.sumUnit(both.balanced.disk / calc.Bytes(s.template.FewestDirs()))
+	unit := s.sumUnit(both.balanced.disk / units.Bytes(s.template.FewestDirs()))
 	first := len(table.Rows)
 	for column, a := range []*attempt{both.balanced, both.kafka} {
 		next := first

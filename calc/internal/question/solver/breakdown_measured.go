@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // measuredDir is the fullest log directory of a running cluster. Its sum starts from what it stores today.
 type measuredDir struct {
 	*cluster.Dir
-	used    calc.Bytes // without deleted
-	deleted calc.Bytes // by a change, at the first retention check
-	byTopic map[string]calc.Bytes
+	used    units.Bytes // without deleted
+	deleted units.Bytes // by a change, at the first retention check
+	byTopic map[string]units.Bytes
 	// isReassigned reports that a change has added or removed replicas, so used is not what was measured.
 	isReassigned bool
 }
@@ -78,7 +78,7 @@ func (s *solver) measuredLines(r *Solution, a *attempt, sum *format.Sum) []Line 
 }
 
 // topicGrowthNote says how a topic grows on a log directory. It names the horizon only if the topic is still growing then.
-func (s *solver) topicGrowthNote(a *attempt, share cluster.Share, today calc.Bytes) string {
+func (s *solver) topicGrowthNote(a *attempt, share cluster.Share, today units.Bytes) string {
 	w := a.workload
 	for _, t := range w.sizes.Topics {
 		if t.Name != share.Topic || len(t.Profiles) == 0 || w.Profiles[t.Profiles[0]].Growing {

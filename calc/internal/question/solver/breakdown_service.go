@@ -3,11 +3,11 @@ package solver
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the sum for services that sell the storage of a whole instance.
@@ -47,6 +47,6 @@ func (s *solver) instanceLines(r *Solution, a *attempt, topics int) []Line {
 }
 
 // ownSpaceOfService returns what the service itself uses on each disk, or 0.
-func (s *solver) ownSpaceOfService() calc.Bytes {
+func (s *solver) ownSpaceOfService() units.Bytes {
 	return (&provider.Request{Service: s.billedBy}).Limits().Overhead
 }

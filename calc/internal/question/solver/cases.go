@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // With [Question.AnswerOnly], the cases that decide nothing are left out. The page asks for them afterwards, and the CLI asks for all at once.
@@ -25,7 +26,7 @@ type DiskCase struct {
 	Case
 	Label, Note string // for its bar
 	Fullest     usage.Fullest
-	Span        calc.Millis        // of the series of Fullest
+	Span        units.Millis       // of the series of Fullest
 	Growth      usage.GrowingDisks // it comes on top of Fullest
 	scaled      *usage.Scaled      // nil without autoscaling
 	Moves       bool               // replicas can change their log directory
@@ -82,7 +83,7 @@ func (s *solver) addCases(r *Solution, a *attempt) error {
 	r.FullestBrokerBytes, r.FullestDirBytes = broker.Peak, fullest.Peak
 	normal.Sentence = fmt.Sprintf("The fullest broker stores %s.", textfmt.Count(len(broker.Partitions), "replica", "replicas"))
 	// The sentence also says if that is above the average, and what the fullest of several log directories stores.
-	if even := calc.ReplicasPerBroker(int64(replicasOf(a.topics)), int64(a.brokers)); int64(len(broker.Partitions)) > even {
+	if even := core.ReplicasPerBroker(int64(replicasOf(a.topics)), int64(a.brokers)); int64(len(broker.Partitions)) > even {
 		normal.Sentence += " " + fmt.Sprintf("The average is %d.", even)
 	}
 	if len(e.Dirs) > a.brokers {
@@ -123,9 +124,9 @@ func (s *solver) addFailures(r *Solution, a *attempt) error {
 }
 
 // fullAt returns the usage at which a broker's disk is full: a log directory has less than one block left.
-func (s *solver) fullAt(a *attempt) calc.Bytes {
+func (s *solver) fullAt(a *attempt) units.Bytes {
 	const blockSize = 4096
-	return max(1, a.disk-blockSize*calc.Bytes(s.template.FewestDirs()))
+	return max(1, a.disk-blockSize*units.Bytes(s.template.FewestDirs()))
 }
 
 // dirCase returns the figures of a case that depend only on its fullest log directory.

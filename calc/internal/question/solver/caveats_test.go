@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 func solveAt(t *testing.T, service, settings string) *Result {
@@ -60,6 +60,6 @@ func TestMostReplicasPerBroker(t *testing.T) {
 		req := ask(Disk, orders+"retention.ms=1h brokers="+brokers)
 		req.Seeds = 100
 		r := solve(t, req)
-		assert.EqualValues(t, r.Normal.Replicas, calc.MostReplicasPerBroker(24, 3, int64(*r.Brokers)), brokers)
+		assert.EqualValues(t, r.Normal.Replicas, core.MostReplicasPerBroker(24, 3, int64(*r.Brokers)), brokers)
 	}
 }

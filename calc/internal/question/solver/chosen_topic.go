@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file solves the retention or the throughput of one topic, while the others keep theirs.
@@ -103,7 +104,7 @@ func (s *solver) withFactor(x int64) *cluster.Description {
 	if !s.scalesSome() {
 		return scaled
 	}
-	rates := slices.DeleteFunc(scaled.Settings, func(p calc.Pair) bool { return !slices.Contains(cluster.RateKeys, p.Key) })
+	rates := slices.DeleteFunc(scaled.Settings, func(p core.Pair) bool { return !slices.Contains(cluster.RateKeys, p.Key) })
 	some := *s.topics
 	some.Topics = slices.Clone(some.Topics)
 	for i, own := range scaled.Topics {
@@ -127,7 +128,7 @@ func (s *solver) chosenRate(a *attempt) string {
 		if len(s.named) > mostRates || s.named != nil && t.Produce.Zero() {
 			return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.traffic), s.topicList(s.namesAt(s.named)))
 		}
-		rate := measured.Over(calc.Bytes(t.Produce.Amount()), t.Produce.Per()).Down(s.units).Text(s.units)
+		rate := measured.Over(units.Bytes(t.Produce.Amount()), t.Produce.Per()).Down(s.units).Text(s.units)
 		if t.Produce.Records() {
 			rate = t.Produce.String()
 		}

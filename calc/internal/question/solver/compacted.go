@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file sizes compacted topics of which only the keys are known, or only the throughput. The throughput hardly changes their size, so it
@@ -46,7 +46,7 @@ func (s *solver) assumeWrites() {
 // need a horizon, until which they count with unique keys.
 func (s *solver) weighKeys() {
 	if s.target != Disk {
-		cluster.ExpectPeak(s.topics, s.usageLimit(s.disk)/calc.Bytes(s.template.FewestDirs()))
+		cluster.ExpectPeak(s.topics, s.usageLimit(s.disk)/units.Bytes(s.template.FewestDirs()))
 	}
 	if s.ordersReservation() || !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) && cluster.LacksKeys(s.topics, &t) }) {
 		return

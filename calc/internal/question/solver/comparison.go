@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -13,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const failureLabel = "Replicas of lost brokers"
@@ -36,11 +36,11 @@ var terms = []Term{
 }
 
 // causes returns throughput × retention × replicas for the cluster, and what the replicas' peaks add to it, by kind of term.
-func (s *solver) causes(a *attempt) (thumb calc.Bytes, byKind map[string]calc.Bytes) {
+func (s *solver) causes(a *attempt) (thumb units.Bytes, byKind map[string]units.Bytes) {
 	w, staggered := a.workload, s.evaluate(a).Profiles
-	byKind = map[string]calc.Bytes{}
+	byKind = map[string]units.Bytes{}
 	for i := range w.Profiles {
-		p, count := &w.Profiles[i], calc.Bytes(w.replicas[i])
+		p, count := &w.Profiles[i], units.Bytes(w.replicas[i])
 		product := productOf(p, w.Horizon, w.replicas[i])
 		overhead := cluster.OverheadOf(p) * count
 		data := min(batchesOf(p)*count, p.Peak*count-overhead)
@@ -61,13 +61,13 @@ func (s *solver) causes(a *attempt) (thumb calc.Bytes, byKind map[string]calc.By
 }
 
 // batchesOf returns the part of a replica's peak that is in its .log files.
-func batchesOf(p *cluster.Profile) calc.Bytes { return min(p.AtPeak.Log+p.AtPeak.AwaitingLog, p.Peak) }
+func batchesOf(p *cluster.Profile) units.Bytes { return min(p.AtPeak.Log+p.AtPeak.AwaitingLog, p.Peak) }
 
 // addComparison compares the limiting case with throughput × retention × replicas, per broker. It lists the three largest
 // reasons for the difference, and a remainder with which they add up. Only the JSON has it.
 func (s *solver) addComparison(r *Solution, a *attempt) {
 	const mostDifferences = 3
-	n := calc.Bytes(a.brokers)
+	n := units.Bytes(a.brokers)
 	thumb, byKind := s.causes(a)
 	r.RuleOfThumbBytes = thumb
 	for kind := range byKind {
@@ -110,25 +110,25 @@ func (s *solver) addComparison(r *Solution, a *attempt) {
 
 // productOf returns throughput × retention × replicas for one partition. Without a retention
 // time, it uses the size limit or else the horizon.
-func productOf(p *cluster.Profile, horizon calc.Millis, replicas int64) calc.Bytes {
+func productOf(p *cluster.Profile, horizon units.Millis, replicas int64) units.Bytes {
 	const most = 1 << 61 // 2 EiB, the limit of a workload
 	ms, size := p.Scenario.Log().LocalRetention()
 	if ms < 0 && size >= 0 && p.Rate > 0 {
-		return calc.Bytes(min(intmath.MulDiv(int64(size), replicas, 1), most))
+		return units.Bytes(min(intmath.MulDiv(int64(size), replicas, 1), most))
 	}
 	if ms < 0 {
 		ms = horizon
 	}
-	amount, per := int64(p.Rate), calc.Second
+	amount, per := int64(p.Rate), units.Second
 	// p.Rate is rounded to whole bytes per second. A constant rate in bytes has an exact ratio, such as 400 GB per day.
 	if rate := p.Scenario.Rate(); !rate.Records() && !p.Scenario.Input().IsSet("produce.series") {
 		amount, per = rate.Ratio()
 	}
-	return calc.Bytes(min(intmath.MulDiv(amount, intmath.MulDiv(int64(ms), replicas, 1), int64(per)), most))
+	return units.Bytes(min(intmath.MulDiv(amount, intmath.MulDiv(int64(ms), replicas, 1), int64(per)), most))
 }
 
 // reasonFor returns the kind of term that explains why a partition's data differs from the product.
-func reasonFor(p *cluster.Profile, difference calc.Bytes) string {
+func reasonFor(p *cluster.Profile, difference units.Bytes) string {
 	log, in := p.Scenario.Log(), p.Scenario.Input()
 	_, size := log.LocalRetention()
 	switch {
@@ -161,8 +161,8 @@ func (s *solver) formula(a *attempt) string {
 }
 
 // rateText formats a throughput per second, or per day if only that is a round figure.
-func (s *solver) rateText(rate calc.Rate) string {
-	daily := calc.Bytes(measured.Over(calc.Bytes(rate.Amount()), rate.Per()))
+func (s *solver) rateText(rate units.Rate) string {
+	daily := units.Bytes(measured.Over(units.Bytes(rate.Amount()), rate.Per()))
 	if !rate.Records() && isDailyVolume(s.units, daily) {
 		return s.size(daily) + "/d"
 	}
@@ -172,4 +172,4 @@ func (s *solver) rateText(rate calc.Rate) string {
 	return rate.Decimal()
 }
 
-func magnitude(b calc.Bytes) calc.Bytes { return max(b, -b) }
+func magnitude(b units.Bytes) units.Bytes { return max(b, -b) }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file prices a solution, and writes its line about remote storage.
@@ -38,8 +39,8 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	} else if s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
 		storage.Disks, storage.Brokers = slices.Max(s.evaluate(a).Total()), 0
 	} else if s.ordersTotal() {
-		storage.Disks, _ = calc.ParseBytes(s.totalStorage(a)) // 0 if it is too large to be a setting
-	} else if total, err := calc.ParseBytes(s.total); err == nil {
+		storage.Disks, _ = units.ParseBytes(s.totalStorage(a)) // 0 if it is too large to be a setting
+	} else if total, err := units.ParseBytes(s.total); err == nil {
 		storage.Disks = total
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.placement.WithDisk(s.printedDisk(a)).Capacity()
@@ -59,7 +60,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		if storage.LacksRemotePrice(s.billedBy) {
 			why = "Only the JSON uses this price. It is not that of the service."
 		}
-		r.Assumed = append(r.Assumed, calc.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
+		r.Assumed = append(r.Assumed, core.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
 	}
 }
 
@@ -99,12 +100,12 @@ func itemize(c brief.Cost) string {
 }
 
 // printedDisk returns the size of a solved disk as it is printed and bought, with each log directory rounded up.
-func (s *solver) printedDisk(a *attempt) calc.Bytes {
-	if s.service.Limits.DiskStep == calc.GiB {
-		return calc.Bytes(intmath.MulDivUp(int64(a.disk), 1, int64(calc.GiB))) * calc.GiB
+func (s *solver) printedDisk(a *attempt) units.Bytes {
+	if s.service.Limits.DiskStep == units.GiB {
+		return units.Bytes(intmath.MulDivUp(int64(a.disk), 1, int64(units.GiB))) * units.GiB
 	}
 	dirs := int64(max(a.placement.FewestDirs(), 1))
-	return calc.Bytes(intmath.Mul(int64(s.units.Up(calc.Bytes(intmath.MulDivUp(int64(a.disk), 1, dirs)))), dirs))
+	return units.Bytes(intmath.Mul(int64(s.units.Up(units.Bytes(intmath.MulDivUp(int64(a.disk), 1, dirs)))), dirs))
 }
 
 func remoteSize(w *workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }
@@ -130,7 +131,7 @@ func (s *solver) remoteLine(w *workload) Line {
 
 // remoteGrowth says that remote storage still grows at the horizon. It has a figure only for a constant throughput.
 func (s *solver) remoteGrowth(w *workload) string {
-	var daily calc.Bytes
+	var daily units.Bytes
 	for _, t := range w.Topics {
 		for _, i := range t.Profiles {
 			p := &w.Profiles[i]
@@ -140,7 +141,7 @@ func (s *solver) remoteGrowth(w *workload) string {
 			if in := p.Scenario.Input(); in.IsSet("steps") || slices.ContainsFunc(cluster.CurveKeys, in.IsSet) {
 				return "still growing"
 			}
-			daily = intmath.Add(daily, p.Scenario.MostBytes(calc.Day))
+			daily = intmath.Add(daily, p.Scenario.MostBytes(units.Day))
 		}
 	}
 	return fmt.Sprintf("grows by %s per day", s.size(daily))

@@ -4,17 +4,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes the headline of a solution that fits, with its conditions.
 
 // heavyWrites is a throughput per broker at which its network or its volumes may limit it before the disk space does.
-const heavyWrites calc.ByteRate = 50_000_000
+const heavyWrites units.ByteRate = 50_000_000
 
 // answerEntry returns the entry that states the solved value, and the missing input despite which that value holds.
 func (s *solver) answerEntry(r *Solution, a *attempt) brief.Entry {
@@ -68,7 +68,7 @@ func (s *solver) judgeTodaysThroughput(own *brief.Entry, limit brief.Limit, a *a
 	if !solvedUnasked || !s.unknownRates.Others || a.traffic >= factorOne {
 		return
 	}
-	peak := calc.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
+	peak := units.Bytes(intmath.MulDiv(int64(a.limiting.Scaled), factorOne, a.traffic))
 	own.Status = limit.Status(peak, a.disk)
 	if a.byQuota && own.Status != brief.Fails {
 		own.Status = s.statusOfTodaysUploads(a)

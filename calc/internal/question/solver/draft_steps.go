@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes the fixes and the next steps of a solution that fits.
@@ -90,7 +91,7 @@ func (s *solver) topicToConfigure(r *Solution, a *attempt) *TopicResult {
 		return nil
 	case s.scenario.IsDiskUsage(r.Topics[solved].Name): // it stands for the used space, and is no real topic
 		return nil
-	case a.keepsLimits, a.sizeLimit == noSizeLimit && !s.hasSizeLimit(), a.retention == calc.Unlimited: // today's size limits fit
+	case a.keepsLimits, a.sizeLimit == noSizeLimit && !s.hasSizeLimit(), a.retention == units.Unlimited: // today's size limits fit
 		return nil
 	case s.scenario.IsCompared() && s.mayLose(a): // the change rests on an assumed retention
 		return nil
@@ -105,7 +106,7 @@ func (s *solver) stepToConfigure(topic *TopicResult, r *Solution, a *attempt) br
 	config, replacesTotal := s.withoutDefaultTotal(topic.Config)
 	prefix := ""
 	if len(s.topics.Topics) > 1 {
-		prefix = calc.Printable(topic.Name) + ":"
+		prefix = core.Printable(topic.Name) + ":"
 	}
 	cut := s.cutBy(a).Worded()
 	purpose := brief.SetOnTopic{Deletes: s.solvedLosses(a, cut) != nil, MayDelete: replacesTotal || s.mayLose(a)}

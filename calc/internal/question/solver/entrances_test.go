@@ -3,7 +3,7 @@ package solver
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 )
@@ -22,7 +22,7 @@ type Request struct {
 	// that keep all three values.
 	IgnoreSolved bool
 	// Assumed lists the inputs that the caller supplied in the user's place. The answer names them.
-	Assumed []calc.Assumption
+	Assumed []core.Assumption
 }
 
 // Load returns the scenario and the question of a request.
@@ -42,7 +42,7 @@ func Solve(req Request, onProgress func(percent int) bool) (*Result, error) {
 type Cluster struct {
 	*cluster.Description
 	Warnings []string
-	Assumed  []calc.Assumption // about the service
+	Assumed  []core.Assumption // about the service
 }
 
 // Describe turns a request into its cluster, without solving anything. The service's defaults apply;
@@ -54,5 +54,5 @@ func Describe(req Request) (Cluster, error) {
 		c.ShareStorage()
 	}
 	return Cluster{c.Description, c.Warnings, append(c.Service.Assumptions(), slices.DeleteFunc(slices.Clone(cluster.Assumed(c.Description)),
-		func(a calc.Assumption) bool { return a.Key == "brokers" })...)}, err
+		func(a core.Assumption) bool { return a.Key == "brokers" })...)}, err
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes the factors of a sum's products, so that a reader can check them.
@@ -49,9 +49,9 @@ func (s *solver) topicFormula(c *clusterSum, t topicSum, unit format.Unit) strin
 var periodsPerDay = map[string]int64{"/s": 86_400, "/min": 1440, "/h": 24, "/d": 1}
 
 // rateFactors formats a throughput, with the size of a record if it counts records.
-func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, rate calc.Rate) string {
+func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, rate units.Rate) string {
 	const days = 1000 // whole records per day would be too coarse
-	perDay, units := during(rate, calc.Day), s.rateUnits(topic)
+	perDay, sizeUnits := during(rate, units.Day), s.rateUnits(topic)
 	switch {
 	case rate.Records():
 		// The rate is shown for the shortest period in which it is a round number. Less than one record a day is shown per day.
@@ -59,12 +59,12 @@ func (s *solver) rateFactors(p *format.Product, topic string, l *replicaLoad, ra
 		if perDay == 0 {
 			period = "/d"
 		}
-		return fmt.Sprintf("%s%s × %s", p.Count(during(rate, days*calc.Day), days*periodsPerDay[period]), period, s.recordFactors(p, l.record))
-	case isDailyVolume(units, calc.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
+		return fmt.Sprintf("%s%s × %s", p.Count(during(rate, days*units.Day), days*periodsPerDay[period]), period, s.recordFactors(p, l.record))
+	case isDailyVolume(sizeUnits, units.Bytes(perDay)) || 0 < perDay && perDay < periodsPerDay["/s"]:
 		// 400 GB/d is clearer than 4.63 MB/s, and less than 1 B/s can only be shown per day.
-		return p.Size(units, perDay, 1) + "/d"
+		return p.Size(sizeUnits, perDay, 1) + "/d"
 	}
-	return p.Size(units, perDay, periodsPerDay["/s"]) + "/s"
+	return p.Size(sizeUnits, perDay, periodsPerDay["/s"]) + "/s"
 }
 
 // rateUnits returns the units in which a topic's throughput was typed, and otherwise those of the answer.
@@ -80,7 +80,7 @@ func (s *solver) rateUnits(topic string) format.Units {
 }
 
 // isDailyVolume reports whether the bytes of a day are a round figure, unlike those of a second.
-func isDailyVolume(units format.Units, daily calc.Bytes) bool {
+func isDailyVolume(units format.Units, daily units.Bytes) bool {
 	return daily%86_400 != 0 && daily == units.Down(daily)
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -15,16 +15,17 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file writes the settings of a fix as the user must enter them, and tests exactly those.
 
 // testedFix is some settings with which the question has an answer.
 type testedFix struct {
-	settings []calc.Pair
+	settings []core.Pair
 	answer   string
 	change   effect.Effect
-	until    calc.Millis // the simulated time if the usage still grows then, and otherwise 0
+	until    units.Millis // the simulated time if the usage still grows then, and otherwise 0
 }
 
 // errHarmfulSegments rejects a fix. Nobody sees its text.
@@ -32,7 +33,7 @@ var errHarmfulSegments = errors.New("segments are too small") //text:no
 
 // with returns the solver for the same question with some settings added. It refuses segments that a batch may exceed, or with which
 // the uploads fall behind: Kafka lets one segment through whatever the quota, so smaller ones upload less.
-func (s *solver) with(settings ...calc.Pair) (*solver, error) {
+func (s *solver) with(settings ...core.Pair) (*solver, error) {
 	o, err := s.withScenario(s.scenario.With(nil, settings))
 	if err != nil || !changesSegments(settings) {
 		return o, err
@@ -48,8 +49,8 @@ func (s *solver) with(settings ...calc.Pair) (*solver, error) {
 	return o, nil
 }
 
-func changesSegments(settings []calc.Pair) bool {
-	return slices.ContainsFunc(settings, func(p calc.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") })
+func changesSegments(settings []core.Pair) bool {
+	return slices.ContainsFunc(settings, func(p core.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") })
 }
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
@@ -67,23 +68,23 @@ func (s *solver) keyOf(t *cluster.Topic, key string) string {
 }
 
 // forAll returns the settings that give all topics, or all disks, one value.
-func (s *solver) forAll(key, value string) (settings []calc.Pair) {
+func (s *solver) forAll(key, value string) (settings []core.Pair) {
 	if key == "disk" {
-		return s.scenario.AsOrdered(append([]calc.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...))
+		return s.scenario.AsOrdered(append([]core.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...))
 	}
 	for i := range s.topics.Topics {
 		if t := &s.topics.Topics[i]; s.hasOwn(t, key) {
-			settings = append(settings, calc.Pair{Key: t.Name + ":" + key, Value: value})
+			settings = append(settings, core.Pair{Key: t.Name + ":" + key, Value: value})
 		}
 	}
 	if len(settings) < len(s.topics.Topics) {
-		settings = slices.Insert(settings, 0, calc.Pair{Key: key, Value: value})
+		settings = slices.Insert(settings, 0, core.Pair{Key: key, Value: value})
 	}
 	return settings
 }
 
 // test solves the question with some settings, and reports whether it then has a useful answer. a is the attempt without them.
-func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool) {
+func (s *solver) test(a *attempt, settings []core.Pair) (fix testedFix, ok bool) {
 	other, err := s.with(settings...)
 	if err != nil {
 		return fix, false
@@ -103,9 +104,9 @@ func (s *solver) test(a *attempt, settings []calc.Pair) (fix testedFix, ok bool)
 }
 
 // answerAfter returns the answer that some settings lead to, with its conditions and its price. before is the attempt without them.
-func (s *solver) answerAfter(before, found *attempt, settings []calc.Pair) string {
+func (s *solver) answerAfter(before, found *attempt, settings []core.Pair) string {
 	answer := s.shortAnswer(found)
-	if !slices.ContainsFunc(settings, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == "partitions" }) {
+	if !slices.ContainsFunc(settings, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == "partitions" }) {
 		answer = withAssumedCounts(answer, before, found)
 	}
 	if changesSegments(settings) && s.exceedsMaps(found) {
@@ -141,13 +142,13 @@ func (s *solver) exceedsMaps(a *attempt) bool {
 	return s.service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.topics), a.brokers, s.units, s.progress.alive), fit.IsTooManyMaps)
 }
 
-func (s *solver) fix(settings []calc.Pair, answer string) testedFix {
+func (s *solver) fix(settings []core.Pair, answer string) testedFix {
 	return testedFix{settings: settings, answer: s.onUsedSpace(settings, answer), change: s.effectOf(settings)}
 }
 
 // sets reports whether a fix changes a key, for any topic.
 func (f testedFix) sets(key string) bool {
-	return slices.ContainsFunc(f.settings, func(p calc.Pair) bool { return names.WithoutTopic(p.Key) == key })
+	return slices.ContainsFunc(f.settings, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == key })
 }
 
 func (f testedFix) text() string {
@@ -159,14 +160,14 @@ func (f testedFix) brief() brief.Fix {
 }
 
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
-func briefFix(settings []calc.Pair, result string, change effect.Effect) brief.Fix {
+func briefFix(settings []core.Pair, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
 	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && names.TopicOf(settings[0].Key) != "" {
 		fix.Short = "TOPIC:" + names.WithoutTopic(last.Key) + "=" + last.Value
-		differs := func(p calc.Pair) bool {
+		differs := func(p core.Pair) bool {
 			return p.Value != last.Value || names.WithoutTopic(p.Key) != names.WithoutTopic(last.Key)
 		}
 		if slices.ContainsFunc(settings, differs) { // one topic's value or key could delete another's records
@@ -202,14 +203,14 @@ func (r *Solution) preferFix(first testedFix) {
 }
 
 // addAlternative lists each of some settings with the text that is about all of them.
-func (r *Solution) addAlternative(settings []calc.Pair, text string) {
+func (r *Solution) addAlternative(settings []core.Pair, text string) {
 	for _, p := range settings {
 		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, text})
 	}
 }
 
 // entered returns settings as key=value.
-func entered(settings []calc.Pair) (all []string) {
+func entered(settings []core.Pair) (all []string) {
 	for _, p := range settings {
 		all = append(all, p.Key+"="+p.Value)
 	}
@@ -217,4 +218,4 @@ func entered(settings []calc.Pair) (all []string) {
 }
 
 // asEntered returns settings as they stand on a command line.
-func asEntered(settings []calc.Pair) string { return strings.Join(entered(settings), " ") }
+func asEntered(settings []core.Pair) string { return strings.Join(entered(settings), " ") }

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says whether the size limits of topics without a throughput fit. Nobody has asked for the throughput that is solved for,
@@ -129,10 +130,10 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 		return fixes
 	}
 	solved, ok := o.usefulAnswer()
-	var settings []calc.Pair
+	var settings []core.Pair
 	if !ok { // the segments alone may fill the disk, so each gets a quarter of a replica's share
 		share := intmath.MulDiv(int64(s.limit(l.attempt)), int64(l.largestOf(s.unknownRates.Limited)), int64(max(l.needs, 1)))
-		settings = s.forAll("segment.bytes", s.segmentFor(l.attempt, calc.Bytes(share)).Text())
+		settings = s.forAll("segment.bytes", s.segmentFor(l.attempt, units.Bytes(share)).Text())
 		if o, err = o.with(settings...); err == nil {
 			solved, ok = o.usefulAnswer()
 		}
@@ -150,21 +151,21 @@ func (s *solver) limitsFixes(l *givenLimits) (fixes []brief.Fix) {
 
 // limitForAll returns the settings that give all topics the solved limit. If only some are tiered, each topic is named, because
 // retention.bytes would delete the remote records of those.
-func (s *solver) limitForAll(a *attempt) (settings []calc.Pair) {
+func (s *solver) limitForAll(a *attempt) (settings []core.Pair) {
 	key, value, _ := strings.Cut(s.limitPair(a), "=")
 	if !s.limitsBothKinds(a) {
 		return s.forAll(key, value)
 	}
 	for i := range a.topics.Topics {
 		t := &a.topics.Topics[i]
-		settings = append(settings, calc.Pair{Key: s.keyOf(t, sizeKey(a.topics.TopicInput(t))), Value: value})
+		settings = append(settings, core.Pair{Key: s.keyOf(t, sizeKey(a.topics.TopicInput(t))), Value: value})
 	}
 	return settings
 }
 
 // limitsWith returns the solver for some further settings, and its cluster with every partition at its size limit. The attempt is nil if
 // that cannot be simulated.
-func (s *solver) limitsWith(l *givenLimits, settings []calc.Pair) (*solver, *attempt) {
+func (s *solver) limitsWith(l *givenLimits, settings []core.Pair) (*solver, *attempt) {
 	o, err := s.with(settings...)
 	if err != nil {
 		return o, nil

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestSizeLimitsBesideATopicOfUnknownGrowthAreNoAllClear(t *testing.T) {
@@ -49,8 +49,8 @@ func TestAFixForSizeLimitsKeepsRemoteRecords(t *testing.T) {
 		for i := range fixed.Topics {
 			log := cluster.LogOf(fixed.Description, &fixed.Topics[i])
 			_, local := log.LocalRetention()
-			assert.Less(t, local, 100*calc.GiB, lower.Settings)
-			assert.Equal(t, slices.Contains(tiered, fixed.Topics[i].Name), log.RetentionBytes == 100*calc.GiB, lower.Settings)
+			assert.Less(t, local, 100*units.GiB, lower.Settings)
+			assert.Equal(t, slices.Contains(tiered, fixed.Topics[i].Name), log.RetentionBytes == 100*units.GiB, lower.Settings)
 		}
 	}
 }

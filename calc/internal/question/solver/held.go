@@ -1,9 +1,10 @@
 package solver
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps a topic at today's value, although a change raises it. That is part of the solution, which fits only so.
@@ -33,13 +34,13 @@ func (q Question) heldConfig(topic string) map[string]int64 {
 
 func (q Question) holds(topic string) bool { return q.heldConfig(topic) != nil }
 
-func (q Question) heldSettings() (settings []calc.Pair) {
+func (q Question) heldSettings() (settings []core.Pair) {
 	for _, h := range q.held {
-		value := calc.Millis(h.value).Text()
+		value := units.Millis(h.value).Text()
 		if q.For == SizeLimit {
-			value = calc.Bytes(h.value).ShortText()
+			value = units.Bytes(h.value).ShortText()
 		}
-		settings = append(settings, calc.Pair{Key: names.WithTopic(h.topic, h.key), Value: value})
+		settings = append(settings, core.Pair{Key: names.WithTopic(h.topic, h.key), Value: value})
 	}
 	return settings
 }

@@ -7,21 +7,22 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file offers partition counts that are a multiple of the brokers. Kafka spreads such a topic evenly by itself.
 
 // MorePartitions is the answer with more partitions for the largest new topics, under Kafka's placement.
 type MorePartitions struct {
-	Settings  []string   `json:"settings"` // as key=value
-	DiskBytes calc.Bytes `json:"disk_bytes"`
-	Brokers   int        `json:"brokers"`
+	Settings  []string    `json:"settings"` // as key=value
+	DiskBytes units.Bytes `json:"disk_bytes"`
+	Brokers   int         `json:"brokers"`
 
 	offer PlanOffer
 	fix   brief.Fix
@@ -30,7 +31,7 @@ type MorePartitions struct {
 // PlanOffer is a change of settings and its answer. Package answer describes its fields.
 type PlanOffer struct {
 	Label, Value string
-	Settings     []calc.Pair
+	Settings     []core.Pair
 }
 
 // mostRoundedTopics limits the offer. Balancing is simpler than changing more topics, and each try simulates all of them again.
@@ -74,7 +75,7 @@ func (s *solver) splitOversized(a *attempt) *MorePartitions {
 // isOversized reports whether a partition of a topic is too large for any number of brokers. It is false unless the brokers are solved
 // for, because every other target adapts the disk or the size of the partition.
 func (s *solver) isOversized(a *attempt, t *usage.Topic) bool {
-	room := s.limit(a) / calc.Bytes(s.template.FewestDirs())
+	room := s.limit(a) / units.Bytes(s.template.FewestDirs())
 	return s.target == Brokers && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.workload.Profiles[i].Peak > room })
 }
 
@@ -90,14 +91,14 @@ func (s *solver) isWorthTrying(a *attempt, name string, count int) bool {
 	if t.Skew.Kind != cluster.Even && count > 10*manyProfiles { // with skew, every partition differs and needs its own simulation
 		return false
 	}
-	var largest calc.Bytes
+	var largest units.Bytes
 	for _, profile := range a.workload.sizes.Topics[k].Profiles {
 		largest = max(largest, a.workload.Profiles[profile].Peak)
 	}
 	// num/den is the hottest partition's new share of its throughput, such as 1/2 for twice as many even partitions.
 	num, den := cluster.HottestWith(t, count)
-	least := calc.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // a margin of 10 % covers the phase of the segments
-	return least <= s.limit(a)/calc.Bytes(s.template.FewestDirs())
+	least := units.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // a margin of 10 % covers the phase of the segments
+	return least <= s.limit(a)/units.Bytes(s.template.FewestDirs())
 }
 
 // firstOffer returns the first offer that isGood accepts, or nil. For numbers of brokers in the range from..to, it rounds the partition
@@ -136,14 +137,14 @@ func roundUp(n, multiple int) int { return (n + multiple - 1) / multiple * multi
 // largestNewTopics returns those that hold 95 % of the new data, and those with a partition that exceeds a disk.
 func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 	var added []int // indexes of the new topics
-	var total calc.Bytes
-	sizes := make([]calc.Bytes, len(a.topics.Topics))
+	var total units.Bytes
+	sizes := make([]units.Bytes, len(a.topics.Topics))
 	oversized := make([]bool, len(a.topics.Topics))
 	simulated := a.workload.sizes.Topics // a topic with a Count has that many equal entries here
 	for i, t := range a.topics.Topics {
 		count := max(t.Count, 1)
 		if !s.running[i] { // more partitions would not divide the data that a topic has already
-			sizes[i] = a.workload.bytesOf(&simulated[0]) * calc.Bytes(count)
+			sizes[i] = a.workload.bytesOf(&simulated[0]) * units.Bytes(count)
 			oversized[i] = s.isOversized(a, &simulated[0])
 			total += sizes[i]
 			added = append(added, i)
@@ -166,18 +167,18 @@ func (s *solver) largestNewTopics(a *attempt) (largest []*cluster.Topic) {
 
 // roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers. It leaves
 // out those whose total would grow.
-func (s *solver) roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []calc.Pair) {
+func (s *solver) roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []core.Pair) {
 	for _, t := range topics {
 		// With a size limit or a throughput per partition, a topic does not share its load, and more partitions add data.
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
-			settings = append(settings, calc.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.Itoa(count)})
+			settings = append(settings, core.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.Itoa(count)})
 		}
 	}
 	return settings
 }
 
 // solveWithCounts returns the answer with the partition counts in settings, or nil unless they fit on the given number of brokers.
-func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
+func (s *solver) solveWithCounts(settings []core.Pair, brokers int) *attempt {
 	if settings == nil {
 		return nil
 	}
@@ -203,7 +204,7 @@ func (s *solver) solveWithCounts(settings []calc.Pair, brokers int) *attempt {
 }
 
 // describeOffer puts partition counts and their answer into words. areLargest is true if they are for all the largest topics.
-func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, areLargest bool) *MorePartitions {
+func (s *solver) describeOffer(a *attempt, settings []core.Pair, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.disk, Brokers: a.brokers, offer: PlanOffer{Value: s.figure(a), Settings: settings}}
 	m.Settings = entered(settings)
 	// offer is for the page, and fix for a terminal, where Short replaces a list of settings that is too long.
@@ -217,7 +218,7 @@ func (s *solver) describeOffer(a *attempt, settings []calc.Pair, brokers int, ar
 		}
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)
 		m.fix.Effect = fmt.Sprintf("%s, if the topic is created with this count", m.offer.Value)
-	case !areLargest || slices.ContainsFunc(settings, func(p calc.Pair) bool { return p.Value != count }):
+	case !areLargest || slices.ContainsFunc(settings, func(p core.Pair) bool { return p.Value != count }):
 		// The counts differ, or some of the largest topics keep theirs.
 		m.offer.Label = fmt.Sprintf("Round the partitions of %d large topics up to a multiple of %d", topics, brokers)
 		m.fix.Short = "TOPIC:partitions=N"

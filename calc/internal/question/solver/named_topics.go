@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file solves a change for the topics that it names, while the others keep their values.
@@ -181,14 +182,14 @@ func (s *solver) floors() []int64 {
 }
 
 // solvedValueOf returns the retention time or the size limit on the brokers, whichever is solved for. Unlimited is the highest.
-func (s *solver) solvedValueOf(log calc.LogConfig) int64 {
+func (s *solver) solvedValueOf(log sim.LogConfig) int64 {
 	time, size := log.LocalRetention()
 	value := int64(time)
 	if s.target == SizeLimit {
 		value = int64(size)
 	}
 	if value < 0 || !log.Delete {
-		return int64(calc.Never)
+		return int64(units.Never)
 	}
 	return value
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestASolvedThroughputIsWithinOneStepOfTheLimit(t *testing.T) {
@@ -44,7 +44,7 @@ func TestARetentionThatDeletesNothingIsSearchedToItsEnd(t *testing.T) {
 	t.Parallel()
 	const plan = "topic.produce=100kB/s partitions=1 brokers=1 cleanup.policy=compact,delete disk=10GB record.keys="
 	assert.Equal(t, longestRetention, *answerOnly(t, Retention, plan+"1000").RetentionMs)
-	assert.Less(t, *answerOnly(t, Retention, plan+"100000000").RetentionMs, 2*calc.Day, "these keys do not fit")
+	assert.Less(t, *answerOnly(t, Retention, plan+"100000000").RetentionMs, 2*units.Day, "these keys do not fit")
 }
 
 func TestOnlyAWholeAnswerTestsFixes(t *testing.T) {

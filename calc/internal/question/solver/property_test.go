@@ -8,15 +8,15 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // worstBySimulation returns the fullest broker that cluster.RunWorst finds for any seed and any failure that
 // must be survived. It shares no placement or summing code with the solver.
-func worstBySimulation(t *rapid.T, d cluster.Description, seeds, brokers, racks int, survive Kind) (most calc.Bytes) {
+func worstBySimulation(t *rapid.T, d cluster.Description, seeds, brokers, racks int, survive Kind) (most units.Bytes) {
 	d.Brokers = cluster.UniformBrokers(brokers, racks, 0)
 	failures := [][]cluster.Change{nil}
 	for i, b := range d.Brokers {
@@ -88,7 +88,7 @@ func TestAnswerIsTight(t *testing.T) {
 		d, err := cluster.Decode([]byte(r.Description))
 		require.NoError(t, err)
 		disk := d.Brokers[0].Dirs[0].Size
-		fits := func(d *cluster.Description, brokers int, disk calc.Bytes) bool {
+		fits := func(d *cluster.Description, brokers int, disk units.Bytes) bool {
 			return int64(worstBySimulation(t, *d, seeds, brokers, racks, survive))*100 < int64(disk)*usage
 		}
 		require.Equal(t, r.Fits, fits(d, len(d.Brokers), disk))
@@ -112,7 +112,7 @@ func TestAnswerIsTight(t *testing.T) {
 			require.False(t, fits(d, *r.Brokers, disk-disk/50))
 		case target == Brokers && *r.Brokers > fewest:
 			require.False(t, fits(d, *r.Brokers-1, disk))
-		case target == Retention && *r.RetentionMs < 19*calc.Day: // tiered topics end at 20 days
+		case target == Retention && *r.RetentionMs < 19*units.Day: // tiered topics end at 20 days
 			more := *r.RetentionMs + *r.RetentionMs/50
 			for i := range d.Topics {
 				if key := retentionKey(d.TopicInput(&d.Topics[i])); key != "" {

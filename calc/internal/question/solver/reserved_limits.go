@@ -5,13 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file solves for the retention time or the throughput at a service that reserves storage by retention.bytes. Neither changes the
@@ -28,12 +29,12 @@ func (s *solver) searchThroughLimits() (*attempt, error) {
 	round := s.roundTraffic
 	if s.target == Retention {
 		q := s.newRetentionSearch()
-		guess = int64(calc.Day)
+		guess = int64(units.Day)
 		least = int64(q.least)
 		most = int64(q.most)
-		round = func(x int64) int64 { return int64(s.shownRetention(&attempt{retention: q.snap(calc.Millis(x))})) }
+		round = func(x int64) int64 { return int64(s.shownRetention(&attempt{retention: q.snap(units.Millis(x))})) }
 	}
-	x, bounded := infer.Highest(guess, most, wholeReservation, func(x int64) (calc.Bytes, bool) {
+	x, bounded := infer.Highest(guess, most, wholeReservation, func(x int64) (units.Bytes, bool) {
 		a, err := s.withNeededLimits(max(x, least))
 		if err != nil {
 			return 0, false
@@ -101,8 +102,8 @@ func (s *solver) tryThroughLimits(x int64) (*attempt, error) {
 func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 	a, timed := &attempt{}, *s
 	if s.target == Retention {
-		a.retention = calc.Millis(x)
-		timed.topics = s.withRetention(calc.Millis(x))
+		a.retention = units.Millis(x)
+		timed.topics = s.withRetention(units.Millis(x))
 	} else {
 		a.traffic = x
 		timed.topics = s.withTraffic(x)
@@ -128,10 +129,10 @@ func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 	req, _ := s.service.Request(s.topics) // the scenario has validated the options
 	smallest, _ := boundsOf(req, "retention.bytes")
 	for i, size := range limits {
-		limits[i], _ = calc.ParseBytes(s.units.SettingUp(max(size, smallest))) // SettingUp prints a valid size
+		limits[i], _ = units.ParseBytes(s.units.SettingUp(max(size, smallest))) // SettingUp prints a valid size
 	}
 	a.neededLimits = limits
-	a.topics = timed.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
+	a.topics = timed.withSizeLimits(func(i int) units.Bytes { return limits[i] })
 	a.topics.Horizon = horizon
 	return a, nil
 }
@@ -140,12 +141,12 @@ func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 const wholeReservation = 1 << 40
 
 // reservedShare returns the higher of two shares: that of the permitted reservation, and that of the maximum retention.bytes.
-func (s *solver) reservedShare(a *attempt) calc.Bytes {
+func (s *solver) reservedShare(a *attempt) units.Bytes {
 	req, _ := s.service.Request(a.topics) // the scenario has validated the options
 	account, _ := provider.NewAccount(*req)
 	_, most := boundsOf(req, "retention.bytes")
-	share := func(part, whole calc.Bytes) calc.Bytes {
-		return calc.Bytes(intmath.MulDivUp(int64(part), wholeReservation, int64(max(whole, 1))))
+	share := func(part, whole units.Bytes) units.Bytes {
+		return units.Bytes(intmath.MulDivUp(int64(part), wholeReservation, int64(max(whole, 1))))
 	}
 	return max(share(account.Reserved, account.Limit), share(slices.Max(slices.Collect(maps.Values(a.neededLimits))), most))
 }
@@ -161,16 +162,16 @@ func (s *solver) answerThroughLimits() (*Solution, error) {
 		return r, err
 	}
 	r.addNeeded(s.solvedSettings(a))
-	var limits []calc.Pair
+	var limits []core.Pair
 	for _, i := range slices.Sorted(maps.Keys(a.neededLimits)) {
-		limits = append(limits, calc.Pair{Key: s.keyOf(&a.topics.Topics[i], "retention.bytes"), Value: s.units.SettingUp(a.neededLimits[i])})
+		limits = append(limits, core.Pair{Key: s.keyOf(&a.topics.Topics[i], "retention.bytes"), Value: s.units.SettingUp(a.neededLimits[i])})
 	}
 	r.addNeeds(nil, limits)
 	return r, nil
 }
 
 // withNeededLimit returns the solved configs of a topic with its size limit, which is no optional guard here. It also updates r.RetentionBytes.
-func withNeededLimit(r *Solution, config map[string]int64, size calc.Bytes) map[string]int64 {
+func withNeededLimit(r *Solution, config map[string]int64, size units.Bytes) map[string]int64 {
 	if r.RetentionBytes == nil || size > *r.RetentionBytes {
 		r.RetentionBytes = &size
 	}

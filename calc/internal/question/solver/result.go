@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Format is the value of Result.Format.
@@ -28,30 +29,30 @@ type Result struct {
 	Headline  string `json:"headline"` // such as "Each broker needs 8.14 TB"
 	Sentence  string `json:"sentence"` // the fullest broker in the limiting case, or why nothing fits
 
-	DiskBytes *calc.Bytes `json:"disk_bytes"` // per broker
-	Brokers   *int        `json:"brokers"`
+	DiskBytes *units.Bytes `json:"disk_bytes"` // per broker
+	Brokers   *int         `json:"brokers"`
 	// RetentionMs is the solved retention time, or else the one that all topics share. -1 is unlimited.
-	RetentionMs *calc.Millis `json:"retention_ms"`
+	RetentionMs *units.Millis `json:"retention_ms"`
 	// RetentionBytes is the size limit per partition that matches a solved retention time, for the
 	// busiest topic. A solved size limit is the one that fits even if every partition reaches it.
-	RetentionBytes *calc.Bytes `json:"retention_bytes"`
+	RetentionBytes *units.Bytes `json:"retention_bytes"`
 	// StorageBytes is the storage to buy from a service that does not sell disks per broker.
-	StorageBytes *calc.Bytes `json:"storage_bytes"`
-	StorageKey   string      `json:"-"` // the option that takes StorageBytes
+	StorageBytes *units.Bytes `json:"storage_bytes"`
+	StorageKey   string       `json:"-"` // the option that takes StorageBytes
 
-	Racks            int         `json:"racks"`
-	Survive          Kind        `json:"survive"`
-	Service          string      `json:"service"`
-	MaxUsagePermille int64       `json:"max_disk_usage_permille"`
-	LimitBytes       calc.Bytes  `json:"limit_bytes"` // the most that a broker may store
-	Horizon          calc.Millis `json:"horizon_ms"`
-	Seeds            int         `json:"seeds"`
-	BinaryUnits      bool        `json:"binary_units"` // the sentences use TiB, not TB
+	Racks            int          `json:"racks"`
+	Survive          Kind         `json:"survive"`
+	Service          string       `json:"service"`
+	MaxUsagePermille int64        `json:"max_disk_usage_permille"`
+	LimitBytes       units.Bytes  `json:"limit_bytes"` // the most that a broker may store
+	Horizon          units.Millis `json:"horizon_ms"`
+	Seeds            int          `json:"seeds"`
+	BinaryUnits      bool         `json:"binary_units"` // the sentences use TiB, not TB
 
-	FullestBrokerBytes calc.Bytes `json:"fullest_broker_bytes"` // in normal operation
-	ClusterBytes       calc.Bytes `json:"cluster_bytes"`
-	RemoteBytes        calc.Bytes `json:"remote_bytes"`
-	RuleOfThumbBytes   calc.Bytes `json:"rule_of_thumb_bytes"` // throughput × retention × replicas, for the cluster
+	FullestBrokerBytes units.Bytes `json:"fullest_broker_bytes"` // in normal operation
+	ClusterBytes       units.Bytes `json:"cluster_bytes"`
+	RemoteBytes        units.Bytes `json:"remote_bytes"`
+	RuleOfThumbBytes   units.Bytes `json:"rule_of_thumb_bytes"` // throughput × retention × replicas, for the cluster
 
 	Normal      Case          `json:"normal"`
 	Failures    []Case        `json:"failures"` // a lost broker, a lost rack and doubled throughput
@@ -64,7 +65,7 @@ type Result struct {
 	Description string `json:"description"`
 
 	Notes    []string          `json:"notes"` // sentences to show with the answer
-	Assumed  []calc.Assumption `json:"assumed"`
+	Assumed  []core.Assumption `json:"assumed"`
 	Problems []Problem         `json:"problems"`
 	Fixes    []Fix             `json:"fixes"` // if nothing fits, or the settings that the answer for a service needs
 	Warnings []string          `json:"warnings"`
@@ -75,9 +76,9 @@ type Solution struct {
 	*Result
 	Placement       string         `json:"placement"`                     // kafka or balanced
 	LogDirs         int            `json:"log_dirs"`                      // per broker
-	FullestDirBytes calc.Bytes     `json:"fullest_log_dir_bytes"`         // in normal operation
-	InternalBytes   calc.Bytes     `json:"internal_bound_bytes"`          // per broker, with the metadata log
-	BrokerWrites    calc.ByteRate  `json:"broker_write_bytes_per_second"` // on average, with replication
+	FullestDirBytes units.Bytes    `json:"fullest_log_dir_bytes"`         // in normal operation
+	InternalBytes   units.Bytes    `json:"internal_bound_bytes"`          // per broker, with the metadata log
+	BrokerWrites    units.ByteRate `json:"broker_write_bytes_per_second"` // on average, with replication
 	GeneratedPlan   *GeneratedPlan `json:"generated_plan"`                // nil if no replica can be moved
 	// SearchCutShort is set if the search stopped before it found the limit: a higher value, or more brokers, may fit.
 	SearchCutShort bool `json:"search_cut_short"`
@@ -87,10 +88,10 @@ type Solution struct {
 	OtherPlacement *OtherPlacement `json:"other_placement"`
 	MorePartitions *MorePartitions `json:"more_partitions"` // nil unless they are enough
 	// LimitAtTraffic is the size limit of [Solution.Leading] if that is another solution, or -1 for none. Only [Solution.JSON] sets it.
-	LimitAtTraffic *calc.Bytes `json:"retention_bytes_at_known_traffic"`
+	LimitAtTraffic *units.Bytes `json:"retention_bytes_at_known_traffic"`
 
 	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Settings].
-	Shortened []calc.Pair `json:"-"`
+	Shortened []core.Pair `json:"-"`
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
 
@@ -171,9 +172,9 @@ func (r *Solution) fold(text string) {
 
 // GeneratedPlan is the peak while the plan of kafka-reassign-partitions.sh --generate repairs the loss of a broker.
 type GeneratedPlan struct {
-	DirBytes      calc.Bytes `json:"fullest_log_dir_bytes"`
-	UsagePermille int64      `json:"usage_permille"`
-	DiskBytes     calc.Bytes `json:"disk_bytes"` // per broker, to stay below the maximum usage
+	DirBytes      units.Bytes `json:"fullest_log_dir_bytes"`
+	UsagePermille int64       `json:"usage_permille"`
+	DiskBytes     units.Bytes `json:"disk_bytes"` // per broker, to stay below the maximum usage
 }
 
 // JSON returns the solution as partsize-size/1.
@@ -185,7 +186,7 @@ func (r *Solution) JSON() ([]byte, error) {
 }
 
 // Size formats bytes in the units of the result's sentences.
-func (r *Result) Size(b calc.Bytes) string { return r.units().Size(b) }
+func (r *Result) Size(b units.Bytes) string { return r.units().Size(b) }
 
 func (r *Result) units() format.Units {
 	if r.BinaryUnits {
@@ -200,43 +201,43 @@ type Case struct {
 	Title    string `json:"title"`
 	Sentence string `json:"sentence"`
 	// Bytes is the peak after the lost replicas have been moved. It is nil if the case does not apply.
-	Bytes *calc.Bytes `json:"fullest_broker_bytes"`
+	Bytes *units.Bytes `json:"fullest_broker_bytes"`
 	// UnmovedBytes is the peak if nobody moves the lost replicas.
-	UnmovedBytes  *calc.Bytes `json:"unmoved_bytes"`
-	UsagePermille int64       `json:"usage_permille"` // of the fullest log directory
-	Replicas      int         `json:"replicas"`
-	WithinLimit   bool        `json:"within_limit"`
-	Full          bool        `json:"full"`
-	Limiting      bool        `json:"limiting"` // this case decides the answer
+	UnmovedBytes  *units.Bytes `json:"unmoved_bytes"`
+	UsagePermille int64        `json:"usage_permille"` // of the fullest log directory
+	Replicas      int          `json:"replicas"`
+	WithinLimit   bool         `json:"within_limit"`
+	Full          bool         `json:"full"`
+	Limiting      bool         `json:"limiting"` // this case decides the answer
 	// The times from doubling the throughput until a broker exceeds the limit, or is full; nil: never.
-	LimitAfter *calc.Millis `json:"limit_after_ms"`
-	FullAfter  *calc.Millis `json:"full_after_ms"`
+	LimitAfter *units.Millis `json:"limit_after_ms"`
+	FullAfter  *units.Millis `json:"full_after_ms"`
 }
 
 // Comparison explains how the simulation differs from the rule of thumb, in bytes per broker.
 type Comparison struct {
-	Formula        string     `json:"formula"`
-	Sentence       string     `json:"sentence"`
-	BrokerBytes    calc.Bytes `json:"broker_bytes"`    // by the rule of thumb
-	SimulatedBytes calc.Bytes `json:"simulated_bytes"` // on the fullest broker in the limiting case
-	Differences    []Term     `json:"differences"`     // largest first; they add up to the difference
+	Formula        string      `json:"formula"`
+	Sentence       string      `json:"sentence"`
+	BrokerBytes    units.Bytes `json:"broker_bytes"`    // by the rule of thumb
+	SimulatedBytes units.Bytes `json:"simulated_bytes"` // on the fullest broker in the limiting case
+	Differences    []Term      `json:"differences"`     // largest first; they add up to the difference
 }
 
 // Term is one reason for a difference.
 type Term struct {
-	Kind  string     `json:"kind"`
-	Label string     `json:"label"`
-	Why   string     `json:"why"`
-	Bytes calc.Bytes `json:"bytes"`
+	Kind  string      `json:"kind"`
+	Label string      `json:"label"`
+	Why   string      `json:"why"`
+	Bytes units.Bytes `json:"bytes"`
 }
 
 // TopicResult is one topic's part of the answer.
 type TopicResult struct {
-	Name        string     `json:"name"`
-	Partitions  int        `json:"partitions"`
-	Replication int        `json:"replication_factor"`
-	Bytes       calc.Bytes `json:"bytes"` // sum of the peaks of all replicas
-	RemoteBytes calc.Bytes `json:"remote_bytes"`
+	Name        string      `json:"name"`
+	Partitions  int         `json:"partitions"`
+	Replication int         `json:"replication_factor"`
+	Bytes       units.Bytes `json:"bytes"` // sum of the peaks of all replicas
+	RemoteBytes units.Bytes `json:"remote_bytes"`
 	// Config has the settings to apply if the topic's retention was solved for.
 	Config map[string]int64 `json:"config,omitempty"`
 }
@@ -251,10 +252,10 @@ type Cost struct {
 
 // Chart is the disk usage of the fullest broker of the limiting case, as the maximum in each interval.
 type Chart struct {
-	Span      calc.Millis  `json:"span_ms"`
-	Bytes     []calc.Bytes `json:"bytes"`
-	Normal    []calc.Bytes `json:"normal_bytes"` // without the failure
-	FailureAt *calc.Millis `json:"failure_t_ms"` // nil if normal operation is the limiting case
+	Span      units.Millis  `json:"span_ms"`
+	Bytes     []units.Bytes `json:"bytes"`
+	Normal    []units.Bytes `json:"normal_bytes"` // without the failure
+	FailureAt *units.Millis `json:"failure_t_ms"` // nil if normal operation is the limiting case
 }
 
 // Problem is a mistake in the input, or a reason why nothing fits.
@@ -280,7 +281,7 @@ type Fix struct {
 
 func newResult(warnings []string) *Result {
 	return &Result{
-		Format: Format, Failures: []Case{}, Topics: []TopicResult{}, Notes: []string{}, Assumed: []calc.Assumption{},
+		Format: Format, Failures: []Case{}, Topics: []TopicResult{}, Notes: []string{}, Assumed: []core.Assumption{},
 		Problems: []Problem{}, Fixes: []Fix{}, Warnings: append([]string{}, warnings...),
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // tiersUnknownPart reports whether the service keeps an unknown part of some topic on the brokers.
@@ -58,7 +58,7 @@ func (s *solver) checkService() error {
 		// Only the storage can be solved for, except that the disk of a whole instance also limits the retention and the throughput.
 		return scenario.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
 	case s.target != Disk:
-		s.disk /= calc.Bytes(s.brokers) // the setting is for the whole instance
+		s.disk /= units.Bytes(s.brokers) // the setting is for the whole instance
 		s.template = s.template.WithDisk(s.disk)
 	}
 	return nil
@@ -73,14 +73,14 @@ func (s *solver) ordersNothing() bool {
 func (s *solver) stored(r *Solution) brief.Stores {
 	fact := brief.Stores{Service: s.service.Offer.Name}
 	for _, t := range r.Topics {
-		fact.Data += t.Bytes / calc.Bytes(max(t.Replication, 1))
+		fact.Data += t.Bytes / units.Bytes(max(t.Replication, 1))
 		fact.WithReplicas += t.Bytes
 	}
 	return fact
 }
 
 // limit returns the most bytes that a broker of an attempt may store.
-func (s *solver) limit(a *attempt) calc.Bytes {
+func (s *solver) limit(a *attempt) units.Bytes {
 	if a.lag != nil { // the disk is full before it reaches its maximum size
 		return min(a.lag.Early().Size, a.needs) - 1
 	}
@@ -90,7 +90,7 @@ func (s *solver) limit(a *attempt) calc.Bytes {
 // limitAtAnyPace is [solver.limit] if autoscaling keeps up. The headroom grows to hold the internal topics, but to
 // at most half of the disk, because a small cluster rarely has enough consumer groups to come near their bound. A
 // max.disk.usage that the user sets is the headroom as it is.
-func (s *solver) limitAtAnyPace(a *attempt) calc.Bytes {
+func (s *solver) limitAtAnyPace(a *attempt) units.Bytes {
 	if !s.usageAssumed || s.internalMayOverlap {
 		return s.usageLimit(a.disk)
 	}
@@ -98,18 +98,18 @@ func (s *solver) limitAtAnyPace(a *attempt) calc.Bytes {
 }
 
 // usageLimit returns the most bytes that max.disk.usage and the service allow on a broker's disk.
-func (s *solver) usageLimit(disk calc.Bytes) calc.Bytes {
+func (s *solver) usageLimit(disk units.Bytes) units.Bytes {
 	// Usage must stay below the share, so 80 % of 1,000 bytes allows 799.
-	below := func(share int64) calc.Bytes {
-		return calc.Bytes(intmath.MulDivUp(int64(disk), share, scenario.Whole)) - 1
+	below := func(share int64) units.Bytes {
+		return units.Bytes(intmath.MulDivUp(int64(disk), share, scenario.Whole)) - 1
 	}
 	free, overhead := s.reservedByService()
 	return min(below(s.maxUsage())-overhead, disk-free)
 }
 
 // reservedByService returns the space of a broker's disk that the service keeps free, and the space that it uses itself.
-func (s *solver) reservedByService() (free, overhead calc.Bytes) {
-	dirs := calc.Bytes(s.template.FewestDirs())
+func (s *solver) reservedByService() (free, overhead units.Bytes) {
+	dirs := units.Bytes(s.template.FewestDirs())
 	return s.service.Limits.MinFree * dirs, s.service.Limits.Overhead * dirs
 }
 
@@ -121,13 +121,13 @@ func (s *solver) maxUsage() int64 { return min(s.usage, s.threshold()) }
 
 // smallestDisk returns the smallest disk per broker whose limit is at least peak, and that also holds the internal topics.
 // Its log directories can share it equally.
-func (s *solver) smallestDisk(a *attempt, peak calc.Bytes) calc.Bytes {
+func (s *solver) smallestDisk(a *attempt, peak units.Bytes) units.Bytes {
 	// This inverts [solver.usageLimit]: 800 bytes at 80 % need 1,001. The cap keeps later sums within an int64.
-	above := func(used calc.Bytes, share int64) calc.Bytes {
-		return calc.Bytes(min(intmath.MulDiv(int64(used), scenario.Whole, share), 1<<62)) + 1
+	above := func(used units.Bytes, share int64) units.Bytes {
+		return units.Bytes(min(intmath.MulDiv(int64(used), scenario.Whole, share), 1<<62)) + 1
 	}
 	free, overhead := s.reservedByService()
 	disk := max(above(peak+overhead, s.maxUsage()), peak+free, peak+a.internal+1)
-	dirs := calc.Bytes(s.template.FewestDirs())
+	dirs := units.Bytes(s.template.FewestDirs())
 	return (disk + dirs - 1) / dirs * dirs
 }

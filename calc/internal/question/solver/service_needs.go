@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file sizes a service for the workload that the user has described, where a default would cut that workload short or reject it.
@@ -72,7 +73,7 @@ func (s *solver) storage() (*Solution, error) {
 }
 
 // withNeeds returns the solver for the user's own question with some settings added.
-func (s *solver) withNeeds(settings []calc.Pair) (*solver, error) {
+func (s *solver) withNeeds(settings []core.Pair) (*solver, error) {
 	other, err := s.withScenario(s.scenario.With(nil, settings))
 	other.ofFix = false
 	return other, err
@@ -80,7 +81,7 @@ func (s *solver) withNeeds(settings []calc.Pair) (*solver, error) {
 
 // neededLimits returns a size limit for each topic whose retention time the service's default limit would end early. counts raises the
 // assumed partition counts with which a limit would exceed the service's maximum.
-func (s *solver) neededLimits() (counts, limits []calc.Pair) {
+func (s *solver) neededLimits() (counts, limits []core.Pair) {
 	timed := *s
 	timed.varied = nil
 	for i := range s.topics.Topics {
@@ -103,14 +104,14 @@ func (s *solver) neededLimits() (counts, limits []calc.Pair) {
 		t, size := &s.topics.Topics[i], sizes[i]
 		// A throughput per partition or a skew would not be divided evenly among more partitions.
 		if in := s.topics.TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
-			usable, _ := calc.ParseBytes(s.units.SettingDown(most)) // the limit is rounded up as it is printed
+			usable, _ := units.ParseBytes(s.units.SettingDown(most)) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
-			size = calc.Bytes(intmath.MulDivUp(int64(size), 1, times))
-			counts = append(counts, calc.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})
+			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
+			counts = append(counts, core.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})
 		}
-		limits = append(limits, calc.Pair{Key: s.keyOf(t, "retention.bytes"), Value: s.units.SettingUp(size)})
+		limits = append(limits, core.Pair{Key: s.keyOf(t, "retention.bytes"), Value: s.units.SettingUp(size)})
 	}
-	differs := func(p calc.Pair) bool { return p.Value != limits[0].Value }
+	differs := func(p core.Pair) bool { return p.Value != limits[0].Value }
 	if len(limits) == len(s.topics.Topics) && !slices.ContainsFunc(limits, differs) {
 		return counts, s.forAll("retention.bytes", limits[0].Value)
 	}
@@ -118,14 +119,14 @@ func (s *solver) neededLimits() (counts, limits []calc.Pair) {
 }
 
 // addNeeded lists some settings without which a solution does not hold.
-func (r *Solution) addNeeded(settings []calc.Pair) {
+func (r *Solution) addNeeded(settings []core.Pair) {
 	for _, p := range settings {
 		r.Fixes = append(r.Fixes, Fix{p.Key, p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Key, p.Value)})
 	}
 }
 
 // addNeeds makes a solution name the settings that it was solved with, and that the user has not entered.
-func (r *Solution) addNeeds(order, limits []calc.Pair) {
+func (r *Solution) addNeeds(order, limits []core.Pair) {
 	needed := slices.Concat(order, limits)
 	if len(needed) == 0 {
 		return

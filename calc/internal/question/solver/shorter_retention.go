@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the fix that shortens the retention time of as few topics as possible.
@@ -18,10 +19,10 @@ import (
 type cuttable struct {
 	*cluster.Topic
 	key       string // a tiered topic gets a local retention, and keeps its records
-	retention calc.Millis
-	isGiven   bool        // the time is not a default
-	bytes     calc.Bytes  // by which it contributes to the problem
-	shorter   calc.Millis // the time that a fix sets
+	retention units.Millis
+	isGiven   bool         // the time is not a default
+	bytes     units.Bytes  // by which it contributes to the problem
+	shorter   units.Millis // the time that a fix sets
 }
 
 // mayCut is [effect.MayCut] for one of the solver's topics.
@@ -52,7 +53,7 @@ func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
 				c.bytes = max(c.bytes, w.Profiles[k].Peak)
 			}
 		} else {
-			c.bytes = calc.Bytes(intmath.Mul(int64(w.bytesOf(&w.sizes.Topics[first])), int64(next-first)))
+			c.bytes = units.Bytes(intmath.Mul(int64(w.bytesOf(&w.sizes.Topics[first])), int64(next-first)))
 		}
 		all = append(all, c)
 	}
@@ -75,7 +76,7 @@ func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
 	for share := range geometric(start, 1, 2, func(n int64) int64 { return n }) {
 		var longer []cuttable
 		for _, c := range all {
-			c.shorter = max(calc.Hour, calc.Millis(intmath.MulDiv(int64(c.retention), share, whole))/calc.Hour*calc.Hour)
+			c.shorter = max(units.Hour, units.Millis(intmath.MulDiv(int64(c.retention), share, whole))/units.Hour*units.Hour)
 			if c.shorter < c.retention {
 				longer = append(longer, c)
 			}
@@ -88,7 +89,7 @@ func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
 				return fix, true
 			}
 		}
-		if !slices.ContainsFunc(longer, func(c cuttable) bool { return c.shorter > calc.Hour }) || !s.mayTryAgain(a) {
+		if !slices.ContainsFunc(longer, func(c cuttable) bool { return c.shorter > units.Hour }) || !s.mayTryAgain(a) {
 			break
 		}
 	}
@@ -97,7 +98,7 @@ func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
 
 // fitsWith reports whether the disks are large enough with some settings. It leaves out the service's other rules, which take far
 // longer to check.
-func (s *solver) fitsWith(settings []calc.Pair) bool {
+func (s *solver) fitsWith(settings []core.Pair) bool {
 	other, err := s.with(settings...)
 	if err != nil {
 		return false
@@ -125,14 +126,14 @@ func (s *solver) cutFewest(a *attempt, topics []cuttable) (fix testedFix, ok boo
 
 // cut returns the settings that give some topics their shorter time. They name each topic, unless they are for all topics, and replace
 // one value that the user has given all of them.
-func (s *solver) cut(topics []cuttable) (settings []calc.Pair) {
+func (s *solver) cut(topics []cuttable) (settings []core.Pair) {
 	first := topics[0]
 	differs := func(c cuttable) bool { return !c.isGiven || c.key != first.key || c.retention != first.retention }
 	if len(topics) == len(s.topics.Topics) && !slices.ContainsFunc(topics, differs) {
 		return s.forAll(first.key, first.shorter.Text())
 	}
 	for _, c := range topics {
-		settings = append(settings, calc.Pair{Key: s.keyOf(c.Topic, c.key), Value: c.shorter.Text()})
+		settings = append(settings, core.Pair{Key: s.keyOf(c.Topic, c.key), Value: c.shorter.Text()})
 	}
 	return settings
 }

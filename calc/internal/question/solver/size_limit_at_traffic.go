@@ -4,19 +4,20 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the largest size limit that fits at the known traffic. It leads if the guaranteed limit, which fits even if every
 // partition reaches it, deletes records. A comparison judges each candidate, and the figures of the answer are those of its simulation.
 
 // noSizeLimit is the value of retention.bytes without a limit.
-const noSizeLimit calc.Bytes = -1
+const noSizeLimit units.Bytes = -1
 
 // atTraffic is what the answer for such a limit adds.
 type atTraffic struct {
@@ -45,7 +46,7 @@ func (s *solver) leadingSolution(r *Solution, a *attempt) *Solution {
 		return r
 	}
 	o.atTraffic = &atTraffic{guaranteed: s.limitSetting(a), compared: compared, cut: s.cutOf(larger.topics).Worded(), defersDoubling: s.question.FirstScreen}
-	isHorizon := func(assumed calc.Assumption) bool { return assumed.Key == "horizon" }
+	isHorizon := func(assumed core.Assumption) bool { return assumed.Key == "horizon" }
 	o.assumed = slices.DeleteFunc(slices.Clone(s.assumed), isHorizon) // the comparison has chosen its own
 	if all := cluster.Assumed(larger.topics); slices.ContainsFunc(all, isHorizon) {
 		o.assumed = append(o.assumed, all[slices.IndexFunc(all, isHorizon)])
@@ -81,7 +82,7 @@ func (s *solver) seeksLargerLimit(a *attempt) bool {
 }
 
 // todaysLimit returns the size limit that the topic at an index has today, which may be [noSizeLimit].
-func (s *solver) todaysLimit(topic int) calc.Bytes {
+func (s *solver) todaysLimit(topic int) units.Bytes {
 	_, size := cluster.CurrentLog(s.topics, &s.topics.Topics[topic]).LocalRetention()
 	return size
 }
@@ -125,7 +126,7 @@ func (s *solver) cutsKnownTraffic(a *attempt) bool {
 			log := p.Scenario.Log()
 			time, size := log.LocalRetention()
 			if time < 0 {
-				time = calc.Never
+				time = units.Never
 			}
 			isCapped := log.TieredCopy() && size == log.RetentionBytes // a larger local limit would change nothing
 			if p.Rate > 0 && size >= 0 && !isCapped && keptBy(size, p) < time {
@@ -149,7 +150,7 @@ func (s *solver) largestAtTraffic(guaranteed *attempt) (largest *attempt, verdic
 		return nil, verdict
 	}
 	search.First = s.probeOf(estimate).Projected()
-	try := func(size calc.Bytes) (probe infer.LimitProbe) {
+	try := func(size units.Bytes) (probe infer.LimitProbe) {
 		wanted := s.withSizeLimit(size)
 		compared := s.question.Compare.Verdict(s.settingsFor(wanted))
 		if a := s.attemptOf(compared.Disks, guaranteed, wanted, size); a != nil {
@@ -161,7 +162,7 @@ func (s *solver) largestAtTraffic(guaranteed *attempt) (largest *attempt, verdic
 	}
 	// A limit that cuts no topic, or that is near the size of a disk, may not be needed at all.
 	mayNeedNone := serviceMaximum > guaranteed.disk
-	search.Try = func(size calc.Bytes) (probe infer.LimitProbe) {
+	search.Try = func(size units.Bytes) (probe infer.LimitProbe) {
 		if largest != nil && largest.sizeLimit == noSizeLimit {
 			return probe
 		}
@@ -176,13 +177,13 @@ func (s *solver) largestAtTraffic(guaranteed *attempt) (largest *attempt, verdic
 }
 
 // settingsFor returns the size limits of the varied topics as the settings of a solution.
-func (s *solver) settingsFor(topics *cluster.Description) []calc.Pair {
+func (s *solver) settingsFor(topics *cluster.Description) []core.Pair {
 	return append(s.solvedSettings(&attempt{topics: topics}), s.question.heldSettings()...)
 }
 
 // attemptOf returns the disks of a comparison, which may be nil, as the attempt for the wanted limits. It is nil if the comparison has
 // assumed other brokers or partitions than the guaranteed limit has, because the two values would then be for different clusters.
-func (s *solver) attemptOf(disks *fit.Cluster, guaranteed *attempt, wanted *cluster.Description, size calc.Bytes) *attempt {
+func (s *solver) attemptOf(disks *fit.Cluster, guaranteed *attempt, wanted *cluster.Description, size units.Bytes) *attempt {
 	if disks == nil {
 		return nil
 	}
@@ -212,7 +213,7 @@ func (s *solver) probeOf(a *attempt) infer.LimitProbe {
 	// A log with fewer segments grows in steps, which a straight line does not describe.
 	const fewestSegments = 32
 	probe := infer.LimitProbe{Size: a.sizeLimit, Used: a.limiting.Peak}
-	probe.Allowed = calc.Bytes(intmath.MulDiv(int64(s.limit(a)-(a.needs-a.limiting.Scaled)), int64(probe.Used), int64(max(a.limiting.Scaled, 1))))
+	probe.Allowed = units.Bytes(intmath.MulDiv(int64(s.limit(a)-(a.needs-a.limiting.Scaled)), int64(probe.Used), int64(max(a.limiting.Scaled, 1))))
 	var reaches []bool // by partition, through all topics
 	limited := s.limited(a)
 	for i, t := range a.workload.Topics {

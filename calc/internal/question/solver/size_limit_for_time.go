@@ -5,13 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file solves for retention.bytes without a disk: the smallest limit that keeps each topic's retention time.
@@ -41,14 +41,14 @@ func (s *solver) chooseTimed() error {
 
 // limitsThatKeepTime returns, by the index of each varied topic, the maximum bytes that one of its partitions receives within the
 // retention time. horizon is the time that was simulated.
-func (s *solver) limitsThatKeepTime() (limits map[int]calc.Bytes, horizon calc.Millis, err error) {
+func (s *solver) limitsThatKeepTime() (limits map[int]units.Bytes, horizon units.Millis, err error) {
 	// The simulation must cover a whole retention time. Today's limits would end it sooner, and today's data would count as written.
-	unlimited := s.withSizeLimit(calc.Unlimited)
+	unlimited := s.withSizeLimit(units.Unlimited)
 	w, err := s.simulateSettled(unlimited)
 	if err != nil {
 		return nil, 0, err
 	}
-	limits = map[int]calc.Bytes{}
+	limits = map[int]units.Bytes{}
 	next := 0 // index in the workload, where a topic with a Count has that many entries
 	for i, described := range unlimited.Topics {
 		if slices.Contains(s.varied, i) {
@@ -58,7 +58,7 @@ func (s *solver) limitsThatKeepTime() (limits map[int]calc.Bytes, horizon calc.M
 				written := partition.MostBytes(retention)
 				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
 				written -= written / 10_000
-				size, _ := calc.ParseBytes(s.units.SettingUp(max(written, 1))) // SettingUp prints a valid size
+				size, _ := units.ParseBytes(s.units.SettingUp(max(written, 1))) // SettingUp prints a valid size
 				limits[i] = max(limits[i], size)
 			}
 			if log := cluster.LogOf(unlimited, &described); log.TieredCopy() && 0 <= log.RetentionBytes && log.RetentionBytes < limits[i] {
@@ -80,12 +80,12 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	}
 	for i := range limits { // a partition also has the writes between two retention checks, and may have more today
 		if t := &s.topics.Topics[i]; sizeKey(s.topics.TopicInput(t)) == "retention.bytes" {
-			needed, _ := calc.ParseBytes(s.units.SettingUp(fit.SmallestLimit(s.scenario, s.topics, t))) // SettingUp prints a valid size
+			needed, _ := units.ParseBytes(s.units.SettingUp(fit.SmallestLimit(s.scenario, s.topics, t))) // SettingUp prints a valid size
 			limits[i] = max(limits[i], needed)
 		}
 	}
 	limited := *s
-	limited.topics = s.withSizeLimits(func(i int) calc.Bytes { return limits[i] })
+	limited.topics = s.withSizeLimits(func(i int) units.Bytes { return limits[i] })
 	limited.topics.Horizon = horizon
 	w, err := limited.simulate(limited.topics)
 	if err != nil {

@@ -6,10 +6,11 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the segment size for a size limit that is below segment.bytes. Kafka deletes only whole segments, so such a
@@ -31,10 +32,10 @@ func (s *solver) belowSegment(a *attempt) (topics []*cluster.Topic) {
 }
 
 // segmentFor returns a segment size of at most a quarter of a size limit, or else the smallest that is accepted.
-func (s *solver) segmentFor(a *attempt, limit calc.Bytes) calc.Bytes {
+func (s *solver) segmentFor(a *attempt, limit units.Bytes) units.Bytes {
 	least, _ := s.serviceBounds(a, "segment.bytes")
 	// The shift rounds down to a power of two: a limit of 100 MiB gives 16 MiB.
-	return max(calc.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, calc.MiB)
+	return max(units.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, units.MiB)
 }
 
 // addSegmentFix adds the segment sizes with which the size limit of some topics holds.
@@ -61,19 +62,19 @@ func (s *solver) addSegmentFix(r *Solution, a *attempt, topics []*cluster.Topic)
 }
 
 // segmentsForLimits returns the segment sizes for those of some topics whose size limit is below segment.bytes.
-func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (settings []calc.Pair) {
+func (s *solver) segmentsForLimits(a *attempt, topics []*cluster.Topic) (settings []core.Pair) {
 	for _, t := range topics {
 		log := cluster.LogOf(a.topics, t)
 		// A negative limit is unlimited. A topic that has the smallest accepted segments already gets no setting.
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && s.segmentFor(a, limit) < log.SegmentBytes {
-			settings = append(settings, calc.Pair{Key: s.keyOf(t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
+			settings = append(settings, core.Pair{Key: s.keyOf(t, "segment.bytes"), Value: s.segmentFor(a, limit).Text()})
 		}
 	}
 	return settings
 }
 
 // segmentFix returns the fix with some segment sizes, without its effect.
-func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
+func (s *solver) segmentFix(settings []core.Pair) brief.Fix {
 	fix := brief.Fix{Settings: entered(settings), Change: s.effectOf(settings)}
 	if len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:segment.bytes=SIZE"
@@ -82,7 +83,7 @@ func (s *solver) segmentFix(settings []calc.Pair) brief.Fix {
 }
 
 // largestOf returns the highest peak of a partition of some topics.
-func (a *attempt) largestOf(topics []*cluster.Topic) (most calc.Bytes) {
+func (a *attempt) largestOf(topics []*cluster.Topic) (most units.Bytes) {
 	names, w := map[string]bool{}, a.workload
 	for _, t := range topics {
 		names[t.Name] = true

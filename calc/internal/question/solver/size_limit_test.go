@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestALimitForATimeHoldsAllWritesOfThatTime(t *testing.T) {
@@ -28,7 +28,7 @@ func TestALocalLimitStaysWithinRetentionBytes(t *testing.T) {
 	t.Parallel()
 	const plan = "partitions=6 replication.factor=3 brokers=3 remote.storage.enable=true retention.bytes=5GB "
 	r := answerOnly(t, SizeLimit, plan+"disk=2TB")
-	assert.Equal(t, new(calc.Bytes(5e9)), r.RetentionBytes)
+	assert.Equal(t, new(units.Bytes(5e9)), r.RetentionBytes)
 	assert.Contains(t, r.Headline, "local.retention.bytes=5GB")
 
 	_, err := Solve(ask(SizeLimit, plan+"topic.produce=6MB/s local.retention.ms=1d"), nil)

@@ -10,10 +10,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // ask returns a request for settings that are separated by spaces.
@@ -21,7 +22,7 @@ func ask(target Target, settings string) Request {
 	req := Request{For: target}
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		req.Settings = append(req.Settings, calc.Pair{Key: key, Value: value})
+		req.Settings = append(req.Settings, core.Pair{Key: key, Value: value})
 	}
 	return req
 }
@@ -64,7 +65,7 @@ func TestDiskAndFailures(t *testing.T) {
 
 	cost, err := r.Cost.Total.Float64()
 	require.NoError(t, err)
-	assert.InDelta(t, 8.14e12/float64(calc.GiB)*6*0.08, cost, 0.01, "the disks are bought at the printed size")
+	assert.InDelta(t, 8.14e12/float64(units.GiB)*6*0.08, cost, 0.01, "the disks are bought at the printed size")
 }
 
 func TestSurviveIsCumulative(t *testing.T) {
@@ -110,12 +111,12 @@ func TestRetentionGuard(t *testing.T) {
 
 func TestRetentionLimits(t *testing.T) {
 	t.Parallel()
-	retention := func(settings string) calc.Millis { return *solve(t, ask(Retention, settings)).RetentionMs }
-	assert.EqualValues(t, calc.Unlimited, retention(orders+"brokers=3 disk=10TB retention.bytes=10GB"))
+	retention := func(settings string) units.Millis { return *solve(t, ask(Retention, settings)).RetentionMs }
+	assert.EqualValues(t, units.Unlimited, retention(orders+"brokers=3 disk=10TB retention.bytes=10GB"))
 	assert.Equal(t, longestRetention, retention("topic.produce=1kB/s brokers=1 disk=10TB"))
 	assert.InEpsilon(t, 8e12/1e6*1000, int64(retention("topic.produce=1MB/s brokers=1 disk=10TB")), 0.01, "longer than 30 days")
 	assert.InEpsilon(t, 8e12/1e6*1000, int64(retention("topic.produce=1MB/s brokers=1 disk=10TB horizon=10d")), 0.01, "longer than the horizon")
-	assert.Equal(t, 2*calc.Hour, retention(orders+"brokers=3 disk=10TB remote.storage.enable=true retention.ms=2h"), "local retention ends with retention.ms")
+	assert.Equal(t, 2*units.Hour, retention(orders+"brokers=3 disk=10TB remote.storage.enable=true retention.ms=2h"), "local retention ends with retention.ms")
 }
 
 func TestTopicsKeepTheirOwnRetention(t *testing.T) {
@@ -161,7 +162,7 @@ func TestService(t *testing.T) {
 	}
 	msk := at("amazon-msk", Disk, orders+"brokers=6 retention.ms=3d")
 	assert.True(t, msk.Fits, msk.Problems)
-	assert.Zero(t, *msk.DiskBytes%calc.GiB, "disks are sold in whole GiB")
+	assert.Zero(t, *msk.DiskBytes%units.GiB, "disks are sold in whole GiB")
 	assert.Less(t, msk.FullestBrokerBytes, msk.LimitBytes)
 
 	tooLarge := at("amazon-msk", Disk, orders+"brokers=3 retention.ms=7d")
@@ -189,7 +190,7 @@ func TestNothingFits(t *testing.T) {
 		require.Len(t, r.Fixes, 3)
 		for _, fix := range r.Fixes {
 			fixed := req
-			fixed.Settings = append(slices.Clone(req.Settings), calc.Pair{Key: fix.Key, Value: fix.Value})
+			fixed.Settings = append(slices.Clone(req.Settings), core.Pair{Key: fix.Key, Value: fix.Value})
 			assert.True(t, solve(t, fixed).Fits, fix.Text)
 		}
 	}
@@ -292,13 +293,13 @@ func TestViewsAgree(t *testing.T) {
 		"produce=1MB/s partitions=9 replication.factor=3 brokers=3 retention.bytes=20GB disk=1TB",
 	} {
 		req := ask(Disk, settings)
-		var in calc.Input
+		var in core.Input
 		for _, p := range req.Settings {
 			require.NoError(t, in.Set(p.Key, p.Value))
 		}
-		scenario, err := calc.NewScenario(in)
+		scenario, err := core.NewScenario(in)
 		require.NoError(t, err)
-		partition := calc.Run(scenario).Disk.Most.Bytes
+		partition := core.Run(scenario).Disk.Most.Bytes
 
 		d, err := Describe(req)
 		require.NoError(t, err)
@@ -310,7 +311,7 @@ func TestViewsAgree(t *testing.T) {
 	}
 }
 
-func fullestBroker(t require.TestingT, d *cluster.Description) (most calc.Bytes) {
+func fullestBroker(t require.TestingT, d *cluster.Description) (most units.Bytes) {
 	r, err := cluster.RunWorst(d, -1, nil)
 	require.NoError(t, err)
 	for _, b := range r.Brokers {
@@ -320,7 +321,7 @@ func fullestBroker(t require.TestingT, d *cluster.Description) (most calc.Bytes)
 	return most
 }
 
-func servicePeak(t *testing.T, settings string) calc.Bytes {
+func servicePeak(t *testing.T, settings string) units.Bytes {
 	service, err := provider.ServiceOf("apache-kafka")
 	require.NoError(t, err)
 	req, err := servicetest.Request(service, settings)
@@ -357,9 +358,9 @@ func TestUnevenLogDirectories(t *testing.T) {
 	req := ask(Retention, "topic.produce=4MB/s partitions=12 replication.factor=3")
 	req.Files = []cluster.File{{Name: "c.json", Data: []byte(
 		`{"format":"partsize-cluster/1","brokers":[{"count":3,"log.dirs":"/a,/b","size":["1TiB","100GiB"]}],"topics":[{"name":"t"}]}`)}}
-	req.Settings = append(req.Settings, calc.Pair{Key: "max.disk.usage", Value: "80%"})
+	req.Settings = append(req.Settings, core.Pair{Key: "max.disk.usage", Value: "80%"})
 	// The small directory has 6 of the 12 replicas, each with a third of a MB/s and up to a segment past retention.
-	assert.InEpsilon(t, (80*float64(calc.GiB)/6-float64(calc.GiB))*3/1000, int64(*solve(t, req).RetentionMs), 0.05)
+	assert.InEpsilon(t, (80*float64(units.GiB)/6-float64(units.GiB))*3/1000, int64(*solve(t, req).RetentionMs), 0.05)
 }
 
 func TestSuggestedPartitionsNeedFewBrokers(t *testing.T) {

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
 // This file removes the scheduled changes that would replace the solved value during the simulation.
 
 // isSolved reports whether a setting is the retention that is solved for.
-func (s *solver) isSolved(p calc.Pair) bool {
-	row, _, _ := calc.SettingOf(p.Key)
+func (s *solver) isSolved(p core.Pair) bool {
+	row, _, _ := core.SettingOf(p.Key)
 	key := strings.TrimPrefix(row.Key, "local.")
 	return s.target == Retention && key == "retention.ms" || s.target == SizeLimit && key == "retention.bytes"
 }
@@ -47,7 +47,7 @@ func (s *solver) changesBesideSolved(changes []cluster.Change) (kept []cluster.C
 func (s *solver) dropSolvedSteps() (dropped bool) {
 	isSolved := func(field string) bool {
 		key, _, _ := strings.Cut(field, "=")
-		return s.isSolved(calc.Pair{Key: key})
+		return s.isSolved(core.Pair{Key: key})
 	}
 	for _, i := range s.varied {
 		t := &s.topics.Topics[i]

@@ -6,8 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 func TestASolvedRetentionKeepsTheOtherEffectsOfAStep(t *testing.T) {
@@ -27,15 +28,15 @@ func TestASolvedRetentionKeepsTheOtherEffectsOfAStep(t *testing.T) {
 		`"settings": {"retention.ms": "5d"}`,
 		`"topic": "a", "settings": {"retention.ms": "1h", "file.delete.delay.ms": "4d"}`,
 	} {
-		assert.InEpsilon(t, 4.26*float64(calc.Day), retention(step), 0.03, step)
+		assert.InEpsilon(t, 4.26*float64(units.Day), retention(step), 0.03, step)
 	}
 }
 
 func TestTheSettingStepsDoesNotReplaceASolvedRetention(t *testing.T) {
 	t.Parallel()
 	req := ask(Retention, "topic.produce=2MB/s partitions=3 replication.factor=3 brokers=3 disk=2TB")
-	req.Settings = append(req.Settings, calc.Pair{Key: "steps", Value: "2d retention.ms=1d"})
+	req.Settings = append(req.Settings, core.Pair{Key: "steps", Value: "2d retention.ms=1d"})
 	r := solve(t, req)
 	require.True(t, r.Fits)
-	assert.InEpsilon(t, 9.26*float64(calc.Day), int64(*r.RetentionMs), 0.02)
+	assert.InEpsilon(t, 9.26*float64(units.Day), int64(*r.RetentionMs), 0.02)
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -14,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file puts a solution into words.
@@ -51,11 +51,11 @@ func (s *solver) stateValue(r *Solution, a *attempt) {
 
 // stateFullestDisk writes the sentence that says how full the fullest disk gets, and in which case.
 func (s *solver) stateFullestDisk(r *Solution, a *attempt) {
-	peak := s.size(a.limiting.Peak + a.growth/calc.Bytes(max(r.LogDirs, 1)))
+	peak := s.size(a.limiting.Peak + a.growth/units.Bytes(max(r.LogDirs, 1)))
 	used := format.Share(a.limiting.Scaled+a.growth, a.disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
 	if r.LogDirs > 1 {
-		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/calc.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
+		size := cmp.Or(a.limiting.Size, s.units.Up(a.disk/units.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
 		result = fmt.Sprintf("fullest log directory peaks at %s, which is %s of its %s", peak, used, s.size(size))
 		if s.target == Disk { // the solved size holds only if it is divided like this; a given disk is divided already
 			r.only = append(r.only, brief.InLogDirs{Count: r.LogDirs, Size: size})
@@ -123,8 +123,8 @@ func (s *solver) ordersReservation() bool {
 
 // volumeLimit says that a solved log directory is larger than a usual cloud volume, or returns "".
 func (s *solver) volumeLimit(r *Solution, a *attempt) string {
-	const largest = 64 * calc.TiB // of Amazon EBS
-	if !s.ordersVolumes() || a.disk/calc.Bytes(r.LogDirs) <= largest {
+	const largest = 64 * units.TiB // of Amazon EBS
+	if !s.ordersVolumes() || a.disk/units.Bytes(r.LogDirs) <= largest {
 		return ""
 	}
 	return fmt.Sprintf("Cloud volumes such as Amazon EBS end at %s, so you may need more brokers or log.dirs.", s.size(largest))
@@ -192,8 +192,8 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	}
 	// Say so if something other than the disk has ended the search.
 	switch a.retention {
-	case calc.Unlimited: // the size limits alone fit, so there is no time to set
-		if kept := s.keptBySize(a); kept.Time != calc.Never {
+	case units.Unlimited: // the size limits alone fit, so there is no time to set
+		if kept := s.keptBySize(a); kept.Time != units.Never {
 			r.only = append(r.only, brief.KeptBySize(kept))
 		}
 		if s.scenario.IsCompared() {
@@ -250,7 +250,7 @@ func (s *solver) cappedTopics(a *attempt) (names []string) {
 // keptBySize returns the shortest time for which the size limit of a topic keeps its data, which may be Never. For a solved limit, only
 // its own topics count.
 func (s *solver) keptBySize(a *attempt) brief.Keeps {
-	shortest := brief.Keeps{Time: calc.Never}
+	shortest := brief.Keeps{Time: units.Never}
 	var solved map[int]infer.Limited
 	if s.target == SizeLimit {
 		solved = s.limited(a)
@@ -280,11 +280,11 @@ func (s *solver) keptBySize(a *attempt) brief.Keeps {
 
 // keptBy returns for how long a size limit keeps the records of a partition at its busiest time. It is Never if compaction keeps the log
 // below the limit, whatever is written to it.
-func keptBy(size calc.Bytes, p *cluster.Profile) calc.Millis {
+func keptBy(size units.Bytes, p *cluster.Profile) units.Millis {
 	if p.Scenario.Log().Compact && !p.Growing && p.Peak < size {
-		return calc.Never
+		return units.Never
 	}
-	rate := max(p.Rate, calc.ByteRate(limit.FillingBytes(p.Scenario, calc.Second))) // p.Rate is only the one at the start
+	rate := max(p.Rate, units.ByteRate(limit.FillingBytes(p.Scenario, units.Second))) // p.Rate is only the one at the start
 	return limit.KeptAtPeak(p.Scenario, size, keptAt(size, rate))
 }
 

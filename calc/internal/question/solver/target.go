@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -19,7 +19,7 @@ const noRetention = "retention does not apply to topics that are only compacted,
 
 // retentionKey returns the setting that limits how long a topic's data stays on a broker's disk. It
 // is "" for a topic that is only compacted.
-func retentionKey(in calc.Input) string {
+func retentionKey(in core.Input) string {
 	switch is := func(key string) bool { return strings.EqualFold(strings.TrimSpace(in.Get(key)), "true") }; {
 	case !cleanup.Has(in.Get("cleanup.policy"), "delete"):
 		return ""
@@ -61,7 +61,7 @@ func (s *solver) topicStates(idle bool) topicStates {
 // chooseTarget checks that exactly one of disk, brokers and retention is open, and makes it the target unless the question names
 // one. A value from a file gives way to an explicit target. If only the throughput is missing, it leaves the target empty, and
 // [solver.checkThroughput] asks for that.
-func (s *solver) chooseTarget(typed []calc.Pair) error {
+func (s *solver) chooseTarget(typed []core.Pair) error {
 	s.assumeServiceBrokers()
 	idle := !slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return s.written(&t) })
 	topics := s.topicStates(idle)
@@ -91,7 +91,7 @@ func (s *solver) seesRunningCluster() bool { return cluster.Observed(s.scenario.
 func (s *solver) solvesTopicConfig() bool { return s.target == Retention || s.target == SizeLimit }
 
 // openTarget returns the value that the input leaves open, or "" if the throughput has to be asked for first.
-func (s *solver) openTarget(topics topicStates, typed []calc.Pair) (Target, error) {
+func (s *solver) openTarget(topics topicStates, typed []core.Pair) (Target, error) {
 	_, diskTyped := typedValue(typed, string(Disk))
 	_, brokersTyped := typedValue(typed, string(Brokers))
 	running := s.seesRunningCluster()
@@ -143,7 +143,7 @@ func (s *solver) targetForHardware(topics topicStates) (Target, error) {
 }
 
 // checkStorage is [solver.checkHardware] for the disk, or for the storage of a service that reserves it by the size limits.
-func (s *solver) checkStorage(typed []calc.Pair) error {
+func (s *solver) checkStorage(typed []core.Pair) error {
 	if s.solvesThroughLimits() {
 		return s.checkHardware(typed, "storage", s.service.Option("storage") != "")
 	}
@@ -154,7 +154,7 @@ func (s *solver) checkStorage(typed []calc.Pair) error {
 var hardwareExamples = map[Target]string{Disk: "disk=4TB", Brokers: "brokers=3", "storage": "storage=2TB"}
 
 // checkHardware requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
-func (s *solver) checkHardware(typed []calc.Pair, value Target, known bool) error {
+func (s *solver) checkHardware(typed []core.Pair, value Target, known bool) error {
 	key := string(value)
 	_, wasTyped := typedValue(typed, key)
 	switch {
@@ -193,7 +193,7 @@ func (s *solver) isSpared(t *cluster.Topic) bool { return len(s.topics.Topics) >
 
 // assumeBrokers supplies the fewest brokers that the topics need.
 func (s *solver) assumeBrokers() {
-	var assumed calc.Assumption
+	var assumed core.Assumption
 	s.brokers, assumed = cluster.AssumedBrokers(s.replication(), s.racks, cluster.LeastBrokers(s.scenario.ServiceID))
 	s.assumed = append(s.assumed, assumed)
 }
@@ -212,11 +212,11 @@ func (s *solver) chooseVaried() error {
 		}
 		deleting = append(deleting, i)
 		// A service's default is stored among the topic's settings, but is not the user's choice.
-		if s.service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p calc.Pair) bool { return p.Key == key }) {
+		if s.service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p core.Pair) bool { return p.Key == key }) {
 			inherited = append(inherited, i)
 		}
 		for _, p := range s.scenario.Settings {
-			if row, _, _ := calc.SettingOf(p.Key); row.Key == key {
+			if row, _, _ := core.SettingOf(p.Key); row.Key == key {
 				typed = p.Key
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const tieredTopic = "partitions=1 brokers=1 remote.storage.enable=true retention.ms=3d remote.upload.latency=0 remote.upload.rate=10MB/s "
@@ -18,7 +18,7 @@ func TestDoubledThroughputOutrunsTheUploads(t *testing.T) {
 	assert.True(t, doubled.Full)
 	require.NotNil(t, doubled.FullAfter)
 	// The part that is not uploaded grows by 2 MB/s.
-	assert.InEpsilon(t, int64(*r.DiskBytes)/2e6*int64(calc.Second), int64(*doubled.FullAfter), 0.05)
+	assert.InEpsilon(t, int64(*r.DiskBytes)/2e6*int64(units.Second), int64(*doubled.FullAfter), 0.05)
 
 	r = solve(t, ask(Disk, tieredTopic+"topic.produce=4MB/s local.retention.ms=6h max.disk.usage=10%"))
 	assert.False(t, r.Failures[2].Full)

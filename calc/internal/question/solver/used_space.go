@@ -1,7 +1,7 @@
 package solver
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -21,7 +21,7 @@ func (s *solver) addShrunkSpace(d *brief.Draft, r *Solution, a *attempt) {
 }
 
 // onUsedSpace adds that condition to the result of a fix, if it needs it.
-func (s *solver) onUsedSpace(settings []calc.Pair, result string) string {
+func (s *solver) onUsedSpace(settings []core.Pair, result string) string {
 	if cluster.DiskUsageOf(s.topics) == nil {
 		return result
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -19,19 +19,20 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // draftOf returns the draft for some settings, and their input.
-func draftOf(t *testing.T, settings []string) (brief.Draft, calc.Input) {
+func draftOf(t *testing.T, settings []string) (brief.Draft, core.Input) {
 	var in cluster.Input
 	for _, setting := range settings {
 		key, value, _ := strings.Cut(setting, "=")
-		in.Settings = append(in.Settings, calc.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 	}
 	s := scenario.Load(scenario.Input{Input: in})
 	topic := s.Topic(nil)
 	require.False(t, topic.Failed(), "%v", topic.Problems)
-	return fit.OfTopic(s, topic, new(calc.Run(topic.Scenario))).Draft(), topic.Input
+	return fit.OfTopic(s, topic, new(core.Run(topic.Scenario))).Draft(), topic.Input
 }
 
 // drawSettings draws a topic without a throughput. kind selects the row of the table that it is likely to reach.
@@ -100,11 +101,11 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 		headline := d.Brief().Headline
 		assert.NotRegexp(t, `is unknown|…|^$`, headline, settings)
 		// at simulates a throughput of the topic, in bytes per second.
-		at := func(perSecond float64, check func(a *calc.Answer, about string)) {
+		at := func(perSecond float64, check func(a *core.Answer, about string)) {
 			rate := measured.PerDay(perSecond * 86_400)
 			if s, ok := infer.At(in, rate); ok && infer.Events(s) < 200_000 && !s.UploadsFallBehind(4*s.MeanRate()) {
 				checked[fmt.Sprintf("%T", d.Answer().Headline.Fact)]++
-				check(new(calc.Run(s)), fmt.Sprintf("%v topic.produce=%s: %s", settings, rate.Rate().Text(), headline))
+				check(new(core.Run(s)), fmt.Sprintf("%v topic.produce=%s: %s", settings, rate.Rate().Text(), headline))
 			}
 		}
 		switch fact := d.Answer().Headline.Fact.(type) {
@@ -115,7 +116,7 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 		case explain.LiveKeys:
 			partitions, _ := strconv.ParseFloat(in.Get("partitions"), 64)
 			for _, share := range []float64{0.0001, 0.03, 1} {
-				at(share*partitions*float64(fact.Rate)/86_400, func(a *calc.Answer, about string) {
+				at(share*partitions*float64(fact.Rate)/86_400, func(a *core.Answer, about string) {
 					u := a.Timeline.AtPeak()
 					assert.LessOrEqual(t, u.Log+u.AwaitingLog, fact.Peak, about)
 				})
@@ -124,7 +125,7 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 			checkBreakEven(t, at, fact.Rate, fact.Within)
 		default:
 			for _, perSecond := range []float64{0, 0.05, 20, 2e3, 1e5, 5e6, 3e8} {
-				at(perSecond*(0.5+random.Float64()), func(a *calc.Answer, about string) { checkBound(t, fact, a, about) })
+				at(perSecond*(0.5+random.Float64()), func(a *core.Answer, about string) { checkBound(t, fact, a, about) })
 			}
 		}
 	}
@@ -135,23 +136,23 @@ func TestTheSimulationKeepsEveryBoundOfAHeadline(t *testing.T) {
 
 // checkBreakEven checks the throughput that fills a disk, and that which keeps it within 80 %, if there is one. The margin is
 // for the timing of the retention checks, of which a simulation shows one.
-func checkBreakEven(t *testing.T, at func(float64, func(*calc.Answer, string)), fills, within measured.PerDay) {
+func checkBreakEven(t *testing.T, at func(float64, func(*core.Answer, string)), fills, within measured.PerDay) {
 	for _, share := range []float64{0, 0.001, 0.4, 0.8, 0.97} {
-		at(share*float64(fills)/86_400, func(a *calc.Answer, about string) { assert.Less(t, a.Disk.Most.Bytes, a.Disk.Size, about) })
+		at(share*float64(fills)/86_400, func(a *core.Answer, about string) { assert.Less(t, a.Disk.Most.Bytes, a.Disk.Size, about) })
 	}
-	at(1.2*float64(fills)/86_400, func(a *calc.Answer, about string) { assert.GreaterOrEqual(t, a.Disk.Most.Bytes, a.Disk.Size, about) })
+	at(1.2*float64(fills)/86_400, func(a *core.Answer, about string) { assert.GreaterOrEqual(t, a.Disk.Most.Bytes, a.Disk.Size, about) })
 	if within > 0 {
-		at(0.97*float64(within)/86_400, func(a *calc.Answer, about string) { assert.LessOrEqual(t, a.Disk.Most.Bytes, a.Disk.Size/10*8, about) })
+		at(0.97*float64(within)/86_400, func(a *core.Answer, about string) { assert.LessOrEqual(t, a.Disk.Most.Bytes, a.Disk.Size/10*8, about) })
 	}
 }
 
-func checkBound(t *testing.T, fact brief.Part, a *calc.Answer, about string) {
+func checkBound(t *testing.T, fact brief.Part, a *core.Answer, about string) {
 	s, timeline := a.Scenario, a.Timeline
-	replicas := calc.Bytes(s.Partitions() * s.ReplicationFactor())
+	replicas := units.Bytes(s.Partitions() * s.ReplicationFactor())
 	records := (timeline.AtPeak().Log + timeline.AtPeak().AwaitingLog) * replicas
 	// written converts a size per 1 MB/s. A batch is written at once.
-	written := func(per calc.Bytes) calc.Bytes {
-		return calc.Bytes(float64(per)*float64(s.MeanBytes(calc.Day))*float64(s.Partitions())/86_400e6) + s.LargestAppend()*replicas
+	written := func(per units.Bytes) units.Bytes {
+		return units.Bytes(float64(per)*float64(s.MeanBytes(units.Day))*float64(s.Partitions())/86_400e6) + s.LargestAppend()*replicas
 	}
 	switch fact := fact.(type) {
 	case explain.Stay:
@@ -183,9 +184,9 @@ func checkBound(t *testing.T, fact brief.Part, a *calc.Answer, about string) {
 	case explain.Uncompacted:
 		stats, _ := timeline.Cleaner()
 		assert.LessOrEqual(t, stats.LargestActive, fact.Roll.Bytes, about)
-		if perDay := s.MeanBytes(calc.Day); perDay > 0 {
-			pause := calc.Millis(int64(s.LargestAppend()) * int64(calc.Day) / int64(perDay))
-			assert.LessOrEqual(t, stats.LongestActive, fact.Roll.Time+2*pause+calc.Second, about)
+		if perDay := s.MeanBytes(units.Day); perDay > 0 {
+			pause := units.Millis(int64(s.LargestAppend()) * int64(units.Day) / int64(perDay))
+			assert.LessOrEqual(t, stats.LongestActive, fact.Roll.Time+2*pause+units.Second, about)
 		}
 	case brief.Usage: // the size limits alone exceed the disk, or leave room for over 1 GB/s
 	default:

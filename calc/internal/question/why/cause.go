@@ -3,12 +3,13 @@ package why
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Cause returns the main cause of the simulated peak, and then what scheduled changes free. There is no cause if retention
@@ -52,7 +53,7 @@ func (f *Finding) IsCause() bool {
 func (t *Topic) peakCause() []brief.Part {
 	a, u := t.Simulated, t.Simulated.Disk
 	dir := t.placed().Dir
-	full := u != nil && u.Full.At != calc.Never
+	full := u != nil && u.Full.At != units.Never
 	tooFull := full || t.diskTight() != nil
 	switch at := a.Timeline.AtPeak(); {
 	case tooFull && dir.Others > dir.Peak/2:
@@ -95,7 +96,7 @@ func (t *Topic) peakCause() []brief.Part {
 }
 
 // Freed returns what the scheduled changes of a simulation free.
-func Freed(a *calc.Answer) (parts []brief.Part) {
+func Freed(a *core.Answer) (parts []brief.Part) {
 	s := a.Scenario
 	_, hasBrokers := s.Brokers()
 	for _, freed := range outcome.FreedBySteps(a) {

@@ -1,13 +1,13 @@
 package why
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // change answers with both values, or the ratio, of the figure that a change affects most. If the two sides have no figure in
@@ -112,7 +112,7 @@ func (t *Topic) Bounds() (b explain.Bounds) {
 		b.PerRate = per.Bytes
 		b.Segments = per.Segments
 	}
-	if ages, expires := t.readable(); expires && ages.Most < calc.Never {
+	if ages, expires := t.readable(); expires && ages.Most < units.Never {
 		b.Least = ages.Least
 		b.Most = ages.Most
 	}
@@ -155,5 +155,5 @@ func boundChange(before, after *Topic) brief.Part {
 }
 
 func ratio(from, to int64) explain.Ratio {
-	return explain.Ratio(format.Permille(calc.Bytes(to), calc.Bytes(from)))
+	return explain.Ratio(format.Permille(units.Bytes(to), units.Bytes(from)))
 }

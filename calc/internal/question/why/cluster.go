@@ -3,7 +3,7 @@ package why
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Cluster is a simulated cluster that does not certainly fail. The table has answers for it if topics lack a throughput.
@@ -23,7 +24,7 @@ type Cluster struct {
 	Lost    usage.Failure // after which it does
 	Disks
 
-	window calc.Millis // the longest time whose writes come on top of the size limits
+	window units.Millis // the longest time whose writes come on top of the size limits
 }
 
 // NewCluster returns a cluster without its highest throughput.
@@ -48,7 +49,7 @@ func (c *Cluster) ifDelayed(t *cluster.Topic) *Topic {
 	if !log.RemoteStorage && !log.Compact && !in.IsSet("timestamp.shift") && !in.IsSet("steps") {
 		return nil
 	}
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	if err != nil {
 		return nil
 	}

@@ -1,10 +1,10 @@
 package why
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows about compacted topics.
@@ -51,10 +51,10 @@ func (t *Topic) keysMissing() *Finding {
 func (t *Topic) longActive() *Finding {
 	k, stats, cleaned := t.Cleaner()
 	lag := t.Log.MaxCompactionLagMs
-	neverRolls := t.Counts.Rolls == 0 && stats.LongestActive >= calc.Day
+	neverRolls := t.Counts.Rolls == 0 && stats.LongestActive >= units.Day
 	dominates := k.LiveBytes > 0 && stats.LargestActive/2 > k.LiveBytes &&
-		(stats.LongestActive > 2*calc.Hour || stats.LargestActive > outcome.LargeActive && outcome.CompactedPartsOf(t.Simulated).MostlyActive())
-	overdue := stats.LongestActive-lag > max(lag/4, calc.Hour)
+		(stats.LongestActive > 2*units.Hour || stats.LargestActive > outcome.LargeActive && outcome.CompactedPartsOf(t.Simulated).MostlyActive())
+	overdue := stats.LongestActive-lag > max(lag/4, units.Hour)
 	if !cleaned || !neverRolls && !dominates && !overdue {
 		return nil
 	}
@@ -66,13 +66,13 @@ func (t *Topic) longActive() *Finding {
 		fact.Idle = true
 		fact.RollKey = "segment.ms"
 	}
-	return warningIf(overdue || stats.LongestActive >= calc.Day, fact).about(activeSegment)
+	return warningIf(overdue || stats.LongestActive >= units.Day, fact).about(activeSegment)
 }
 
 func (t *Topic) oldTombstones() *Finding {
 	_, stats, cleaned := t.Cleaner()
 	retention := t.Log.DeleteRetentionMs
-	if !cleaned || stats.OldestTombstone-retention <= max(retention, calc.Hour) {
+	if !cleaned || stats.OldestTombstone-retention <= max(retention, units.Hour) {
 		return nil
 	}
 	return warning(explain.OldTombstones{Age: stats.OldestTombstone, Retention: retention, MinLag: t.Log.MinCompactionLagMs, Pause: stats.LongestGap})
@@ -112,11 +112,11 @@ func (t *Topic) compactedSize() *Finding {
 	if s == nil || !t.onlyCompacted() || t.hasRate() || t.cleanerDisabled() != nil {
 		return nil
 	}
-	fact := explain.CompactedSize{Measured: t.measuredSize(), Average: s.Bytes / calc.Bytes(t.scenario().Partitions()), Roll: t.roll()}
+	fact := explain.CompactedSize{Measured: t.measuredSize(), Average: s.Bytes / units.Bytes(t.scenario().Partitions()), Roll: t.roll()}
 	fact.MinLag = t.Log.MinCompactionLagMs
 	fact.KeysKnown = t.isSet("record.keys")
 	fact.Keys = t.keySizes()
-	var active calc.Bytes
+	var active units.Bytes
 	for _, size := range s.Sizes {
 		active += min(size, fact.Roll.Bytes)
 	}

@@ -1,7 +1,6 @@
 package why
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -10,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows about the disks of one topic.
@@ -47,19 +47,19 @@ func (t *Topic) Overruns() bool {
 }
 
 // room returns the data that the fullest disk can take on top of its peak.
-func (d Disks) room() calc.Bytes {
+func (d Disks) room() units.Bytes {
 	free := max(d.Worst.Size-d.Worst.Peak, 0)
 	return free - d.Overhead.In(free)
 }
 
 // overrunRate returns the writes to the fullest disk that fill it within some time.
-func (d Disks) overrunRate(window calc.Millis) (rate measured.PerDay, plausible bool) {
+func (d Disks) overrunRate(window units.Millis) (rate measured.PerDay, plausible bool) {
 	perSecond, plausible := limit.Overrun(d.room(), window)
-	return measured.Over(calc.Bytes(perSecond), calc.Second), plausible && d.Worst.Peak < d.Worst.Size
+	return measured.Over(units.Bytes(perSecond), units.Second), plausible && d.Worst.Peak < d.Worst.Size
 }
 
 // overrun returns the break-even point of size limits. If no search has found one, it is that of the writes to the fullest disk.
-func (d Disks) overrun(found explain.Throughput, window calc.Millis) explain.Overrun {
+func (d Disks) overrun(found explain.Throughput, window units.Millis) explain.Overrun {
 	if found.Rate == 0 {
 		found.Scope = explain.OfDisk
 		found.Rate, _ = d.overrunRate(window)

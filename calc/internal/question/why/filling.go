@@ -1,17 +1,18 @@
 package why
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows about a simulated disk that fills up, unlimited growth and the horizon.
 
-func (t *Topic) sizedDisk(size calc.Bytes) explain.SizedDisk {
+func (t *Topic) sizedDisk(size units.Bytes) explain.SizedDisk {
 	disk := explain.SizedDisk{Disk: brief.TheDisk, Size: size}
 	if n, given := t.scenario().Brokers(); t.placed().DirsInUse > 1 {
 		disk.Disk = brief.FullestLogDir
@@ -21,17 +22,17 @@ func (t *Topic) sizedDisk(size calc.Bytes) explain.SizedDisk {
 	return disk
 }
 
-func (t *Topic) perPartition(b calc.Bytes) explain.PartitionSize {
+func (t *Topic) perPartition(b units.Bytes) explain.PartitionSize {
 	return explain.PartitionSize{Bytes: b, Skewed: t.scenario().Skewed()}
 }
 
 func (t *Topic) diskFull() *Finding {
 	a, u := t.Simulated, t.Simulated.Disk
-	if u == nil || u.Full.At == calc.Never {
+	if u == nil || u.Full.At == units.Never {
 		return nil
 	}
 	fact := explain.DiskFull{Disk: t.sizedDisk(u.Size), At: u.Full.At, Replicas: u.Replicas, KeysAssumed: outcome.KeysAssumed(a), Reserve: outcome.ReserveOf(a)}
-	if u.Before && t.Counts.FirstDeletion != calc.Never && !t.Log.Compact {
+	if u.Before && t.Counts.FirstDeletion != units.Never && !t.Log.Compact {
 		fact.FirstDeletion = t.Counts.FirstDeletion
 	}
 	if !outcome.KeepsGrowing(a) {
@@ -44,7 +45,7 @@ func (t *Topic) diskFull() *Finding {
 func (t *Topic) diskTight() *Finding {
 	u, worst := t.Simulated.Disk, t.placed().Worst
 	most := t.Limit
-	if u == nil || u.Full.At != calc.Never || most.Status(worst.Peak, worst.Size) == brief.OK {
+	if u == nil || u.Full.At != units.Never || most.Status(worst.Peak, worst.Size) == brief.OK {
 		return nil
 	}
 	fact := explain.DiskTight{Disk: t.sizedDisk(worst.Size), Peak: worst.Peak, Limit: most, Lost: worst.Failure != usage.NoFailure}
@@ -63,11 +64,11 @@ func (t *Topic) EndsEarly() bool { return t.hasRate() && (t.FillsLater() || t.sh
 
 func (t *Topic) diskFullLater() *Finding {
 	u := t.Simulated.Disk
-	if u == nil || u.Full.At != calc.Never {
+	if u == nil || u.Full.At != units.Never {
 		return nil
 	}
 	at, estimated := t.FullLater()
-	if at == calc.Never {
+	if at == units.Never {
 		return nil
 	}
 	fact := explain.DiskFullLater{Disk: t.sizedDisk(u.Size), Until: t.Simulated.Timeline.Until(), Estimated: estimated}
@@ -112,7 +113,7 @@ func (t *Topic) shortHorizon() *Finding {
 		}
 		return warning(fact)
 	}
-	higher := func(later, now calc.Moment) bool { return later.Bytes-now.Bytes > now.Bytes/50 }
+	higher := func(later, now sim.Moment) bool { return later.Bytes-now.Bytes > now.Bytes/50 }
 	switch peak := extended.Timeline.Peak(); {
 	case higher(peak.Allocated, t.Peak.Allocated):
 		fact.Local = peak.Allocated.Bytes
@@ -127,7 +128,7 @@ func (t *Topic) shortHorizon() *Finding {
 }
 
 func (t *Topic) dailyGrowth() explain.DailyGrowth {
-	daily := explain.DailyGrowth{PerDay: t.perPartition(t.scenario().MeanBytes(calc.Day))}
+	daily := explain.DailyGrowth{PerDay: t.perPartition(t.scenario().MeanBytes(units.Day))}
 	if size, slow := t.SlowGrowth(); slow {
 		daily.TenYears = size
 	}
@@ -150,5 +151,5 @@ func (t *Topic) remoteGrowth() *Finding {
 	if !t.Log.TieredCopy() || !limit.IsForever(t.Log.RetentionMs) || !limit.IsUnlimited(t.Log.RetentionBytes) || t.Peak.Remote.Bytes == 0 || !outcome.KeepsProducing(t.Simulated) {
 		return nil
 	}
-	return note(explain.RemoteGrowth(t.scenario().MeanBytes(calc.Day)))
+	return note(explain.RemoteGrowth(t.scenario().MeanBytes(units.Day)))
 }

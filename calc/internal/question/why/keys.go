@@ -3,7 +3,7 @@ package why
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file bounds the size of a compacted topic without a throughput.
@@ -19,21 +20,21 @@ import (
 const megabytePerSecond measured.PerDay = 86_400_000_000
 
 // boundByKeys returns the worst case of one partition up to some throughput, or false if its keys do not bound it.
-func boundByKeys(in calc.Input, rate measured.PerDay) (calc.Bound, bool) {
+func boundByKeys(in core.Input, rate measured.PerDay) (core.Bound, bool) {
 	for _, key := range [...]string{"topic.produce", "topic.size", "partition.size", "oldest.record", "skew", "horizon"} {
 		in.Reset(key)
 	}
 	_ = in.Set("produce", rate.Rate().Text()) // NewScenario validates it
-	s, err := calc.NewScenario(in)
+	s, err := core.NewScenario(in)
 	if err != nil {
-		return calc.Bound{}, false
+		return core.Bound{}, false
 	}
-	bound := calc.CompactedOf(s)
+	bound := core.CompactedOf(s)
 	return bound, bound.OK && bound.Limit == "record.keys"
 }
 
 // keyBound is [boundByKeys] at 1 MB/s or, if the segments are too small for that, at the first lower throughput that they allow.
-func keyBound(in calc.Input) (bound calc.Bound, rate measured.PerDay, ok bool) {
+func keyBound(in core.Input) (bound core.Bound, rate measured.PerDay, ok bool) {
 	for rate = megabytePerSecond; rate >= megabytePerSecond/10_000; rate /= 10 {
 		if bound, ok = boundByKeys(in, rate); ok {
 			break
@@ -69,7 +70,7 @@ func (t *Topic) liveKeys() *Finding {
 
 // mostCompacted returns how much of one copy of a measured topic a working log cleaner explains, if a partition has more than
 // twice its bound. Otherwise it returns 0.
-func (t *Topic) mostCompacted() (most calc.Bytes) {
+func (t *Topic) mostCompacted() (most units.Bytes) {
 	s, in := t.size(), t.scenario().Input()
 	if s == nil || !t.Log.Compact || t.hasRate() {
 		return 0
@@ -96,7 +97,7 @@ func (t *Topic) mostCompacted() (most calc.Bytes) {
 }
 
 // withCopies answers for disks that hold the size limits, but not the copy that the log cleaner makes of some bytes.
-func (d Disks) withCopies(copies calc.Bytes) *Finding {
+func (d Disks) withCopies(copies units.Bytes) *Finding {
 	if d.Worst.Peak >= d.Worst.Size || copies < d.room() {
 		return nil
 	}
@@ -112,7 +113,7 @@ func (t *Topic) copies() *Finding {
 }
 
 func (c *Cluster) copies() *Finding {
-	var copies calc.Bytes
+	var copies units.Bytes
 	for _, t := range c.Unknown.Limited {
 		if log := cluster.LogOf(c.Description, t); log.Compact && c.Unknown.Open == nil {
 			replica, _ := limit.OfReplica(log)

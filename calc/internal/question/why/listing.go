@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Listing is what the files of a running cluster show, if they do not decide whether its disks fill up.
@@ -105,10 +105,10 @@ func (d *deletion) add(e kafkaconf.SegmentEvent) {
 	}
 	d.Segments++
 	if e.Size != nil {
-		d.Bytes += calc.Bytes(min(*e.Size, 1<<32))
+		d.Bytes += units.Bytes(min(*e.Size, 1<<32))
 	}
 	if !d.Local {
-		d.Behind = max(d.Behind, calc.Millis(e.ExpiredAge))
+		d.Behind = max(d.Behind, units.Millis(e.ExpiredAge))
 	}
 }
 
@@ -126,8 +126,8 @@ func (l *Listing) settingOf(e kafkaconf.SegmentEvent) string {
 	case err != nil || n < 0:
 		return e.Reason
 	case strings.HasSuffix(e.Reason, ".bytes"):
-		return e.Reason + "=" + calc.Bytes(n).ShortText()
+		return e.Reason + "=" + units.Bytes(n).ShortText()
 	default:
-		return e.Reason + "=" + calc.Millis(n).Text()
+		return e.Reason + "=" + units.Millis(n).Text()
 	}
 }

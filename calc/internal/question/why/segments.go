@@ -1,11 +1,11 @@
 package why
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows about segments, their files, and what they add to a size limit.
@@ -36,7 +36,7 @@ func (t *Topic) aboveLimit() (fact explain.AboveLimit, found bool) {
 }
 
 // hadFinalLimit reports whether the retention size that the steps end with has taken effect at some time.
-func (t *Topic) hadFinalLimit(at calc.Millis) bool {
+func (t *Topic) hadFinalLimit(at units.Millis) bool {
 	earlier := outcome.ConfigAt(t.Simulated, at-limit.Window(t.Log, t.scenario().Broker().RetentionCheckInterval))
 	return outcome.LocalRetention(earlier).Bytes == outcome.LocalRetention(t.Log).Bytes
 }
@@ -90,7 +90,7 @@ func (t *Topic) manySegments() *Finding {
 		return nil
 	}
 	f := note(explain.ManySegments{Segments: t.Counts.Segments, Files: t.Counts.OpenFiles, RollKey: t.MainRollKey()}).about(openFiles)
-	if size, _ := t.LargestSegment(); size > calc.GiB/2 { // near Kafka's default, the count only says that the partition is large
+	if size, _ := t.LargestSegment(); size > units.GiB/2 { // near Kafka's default, the count only says that the partition is large
 		f.Rank = brief.Detail
 	}
 	return f
@@ -98,7 +98,7 @@ func (t *Topic) manySegments() *Finding {
 
 func (t *Topic) preallocated() *Finding {
 	apparent, written := t.Peak.Apparent.Bytes, t.Peak.Allocated.Bytes
-	if unused := apparent - written; unused < apparent/2 || unused < calc.MiB {
+	if unused := apparent - written; unused < apparent/2 || unused < units.MiB {
 		return nil
 	}
 	return note(explain.Preallocated{

@@ -3,7 +3,7 @@ package why
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the rows about how large a topic gets.
@@ -97,7 +98,7 @@ func (t *Topic) startsAsMeasured() bool {
 	if !measured {
 		return true
 	}
-	even := t.placed().AtSize(t.size().Bytes / calc.Bytes(t.scenario().Partitions()))
+	even := t.placed().AtSize(t.size().Bytes / units.Bytes(t.scenario().Partitions()))
 	return t.scenario().Skewed() || !usage.Differ(today.Size-today.Peak, even.Size-even.Peak)
 }
 
@@ -110,7 +111,7 @@ func (t *Topic) Today() (usage.Part, bool) {
 }
 
 // peakAsMeasured returns the peak of a simulation in the scope of the measured size.
-func (t *Topic) peakAsMeasured(a *calc.Answer) calc.Bytes {
+func (t *Topic) peakAsMeasured(a *core.Answer) units.Bytes {
 	if t.Typed("partition.size") {
 		return a.Timeline.Peak().Allocated.Bytes
 	}
@@ -128,9 +129,9 @@ func (t *Topic) young() *Finding {
 		return headlineOnly(Age, explain.InActive{Measured: t.measuredSize(), Retention: ages.Retention, Roll: t.roll()})
 	}
 	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
-	for _, age := range slices.Compact([]calc.Millis{remedy.RoundTime(ages.Retention / 168), remedy.RoundTime(ages.Retention / 7), remedy.RoundTime(ages.Retention / 2)}) {
+	for _, age := range slices.Compact([]units.Millis{remedy.RoundTime(ages.Retention / 168), remedy.RoundTime(ages.Retention / 7), remedy.RoundTime(ages.Retention / 2)}) {
 		scenario, ok := infer.At(t.scenario().Input(), measured.Over(s.Bytes, age))
-		if !ok || age < calc.Minute || infer.Events(scenario) > remedy.QuickEvents {
+		if !ok || age < units.Minute || infer.Events(scenario) > remedy.QuickEvents {
 			continue
 		}
 		if simulated, ok := t.Run(scenario); ok && simulated.Timeline.Err() == nil {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file ranks the causes of an observation that the settings do not explain. An assumed input that would close the gap
@@ -50,7 +50,7 @@ func (t *Topic) unexplained(fact explain.Unexplained) *Finding {
 }
 
 // mostSize is [Topic.mostAge] for the size of one copy of the topic.
-func (t *Topic) mostSize() calc.Bytes {
+func (t *Topic) mostSize() units.Bytes {
 	return cmp.Or(outcome.ExpectedSize(t.size()), t.mostCompacted())
 }
 
@@ -76,7 +76,7 @@ func (t *Topic) TooOld() bool { return t.size() == nil && t.mostAge() > 0 }
 // IsUnexplained reports whether the measured age or size is above what the settings explain.
 func (t *Topic) IsUnexplained() bool { return t.mostAge() > 0 || t.mostSize() > 0 }
 
-func (t *Topic) observedAge() calc.Millis {
+func (t *Topic) observedAge() units.Millis {
 	if s := t.size(); s != nil {
 		return s.Age
 	}
@@ -84,12 +84,12 @@ func (t *Topic) observedAge() calc.Millis {
 }
 
 // mostAge returns the highest age that the settings explain, if the oldest record is older. Otherwise it returns 0.
-func (t *Topic) mostAge() calc.Millis {
+func (t *Topic) mostAge() units.Millis {
 	if s := t.size(); s != nil {
 		return s.MaxAge
 	}
 	ages, expires := t.readable()
-	if !expires || ages.Merged || t.hasSteps() || t.isSet("measured.retention.ms") || ages.Most == calc.Never {
+	if !expires || ages.Merged || t.hasSteps() || t.isSet("measured.retention.ms") || ages.Most == units.Never {
 		return 0
 	}
 	most := intmath.Add(ages.Most-ages.Segment+t.activeFor(ages), t.scenario().MostBehind())
@@ -104,7 +104,7 @@ func (t *Topic) causesOfAge() (all []explain.Hypothesis) {
 	age := t.observedAge()
 	if active := age - (ages.Most - ages.Segment); active > 0 && active <= ages.Segment { // a slower partition explains it
 		if s := t.size(); s != nil {
-			all = t.assumedCounts(s.Bytes, calc.Bytes(intmath.MulDiv(int64(t.Log.SegmentBytes), int64(age), int64(active))))
+			all = t.assumedCounts(s.Bytes, units.Bytes(intmath.MulDiv(int64(t.Log.SegmentBytes), int64(age), int64(active))))
 		}
 		all = append(all, explain.Hypothesis{Suspect: explain.QuietOnce})
 	}
@@ -112,7 +112,7 @@ func (t *Topic) causesOfAge() (all []explain.Hypothesis) {
 }
 
 // assumedCounts returns the numbers of partitions or replicas that nobody specified, and that bring a size down to the most for one.
-func (t *Topic) assumedCounts(size, most calc.Bytes) (all []explain.Hypothesis) {
+func (t *Topic) assumedCounts(size, most units.Bytes) (all []explain.Hypothesis) {
 	if !t.Typed("topic.size") {
 		return nil
 	}
@@ -133,12 +133,12 @@ func (t *Topic) causesOfSize() (all []explain.Hypothesis) {
 	partitions := t.scenario().Partitions()
 	// fits reports whether the size would be normal if it were divided by n.
 	fits := func(n int64) bool {
-		part := s.Bytes / calc.Bytes(n)
+		part := s.Bytes / units.Bytes(n)
 		return n > 1 && part <= most+most/10 && part >= min(s.Least, most)/10*9
 	}
 	replica, limited := limit.OfReplica(*log)
 	byLimit := limited && (s.Limit > 0 || most >= outcome.Times(replica, partitions)/10*9)
-	all = t.assumedCounts(s.Bytes, most/calc.Bytes(partitions))
+	all = t.assumedCounts(s.Bytes, most/units.Bytes(partitions))
 	if !byLimit && !log.Compact && !t.isSet("produce") { // more partitions share the same throughput
 		all = slices.DeleteFunc(all, func(h explain.Hypothesis) bool { return h.Suspect == explain.MorePartitions })
 	}
@@ -158,7 +158,7 @@ func (t *Topic) causesOfSize() (all []explain.Hypothesis) {
 	case byLimit: // timestamps do not block a size limit
 		all = append(all, explain.Hypothesis{Suspect: explain.OverrideOrCompaction})
 		burst := measured.Over(s.Bytes-most, t.scenario().Broker().RetentionCheckInterval)
-		if _, plausible := limit.Overrun((s.Bytes-most)/calc.Bytes(partitions), t.scenario().Broker().RetentionCheckInterval); plausible {
+		if _, plausible := limit.Overrun((s.Bytes-most)/units.Bytes(partitions), t.scenario().Broker().RetentionCheckInterval); plausible {
 			all = append(all, explain.Hypothesis{Suspect: explain.Burst, Rate: burst})
 		}
 		return all

@@ -11,7 +11,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -226,7 +226,7 @@ func (a *Answer) Lead(d *brief.Draft, hasSize bool) (entry brief.Entry, tells st
 
 // Faults returns the warnings about one of several topics, without those about its disks or its measured size. If simulated
 // is nil, only the rows that need no simulation run.
-func Faults(s calc.Scenario, simulated *calc.Answer, units format.Units) []*Finding {
+func Faults(s core.Scenario, simulated *core.Answer, units format.Units) []*Finding {
 	o := outcome.OfSettings(s)
 	if simulated != nil {
 		o = outcome.Of(simulated, outcome.RunToEnd)

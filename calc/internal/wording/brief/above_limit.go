@@ -1,16 +1,16 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // AboveLimit is a disk of a running cluster that exceeds the maximum usage, and does not fill up.
 type AboveLimit struct {
 	Usage Usage
 	Limit Limit
-	At    calc.Millis // 0 if it does so from the start
-	Until calc.Millis // if not 0, the usage still grows after this simulated time
+	At    units.Millis // 0 if it does so from the start
+	Until units.Millis // if not 0, the usage still grows after this simulated time
 
 	FirstDayOnly bool // all disks are within the limit afterwards
 }
@@ -24,7 +24,7 @@ func (a AboveLimit) Phrase(w Words) Phrase {
 	if a.Until > 0 {
 		reaches = w.Say("%s within %s", reaches, Horizon(a.Until))
 	}
-	if a.At == 0 || a.At == calc.Never {
+	if a.At == 0 || a.At == units.Never {
 		return w.Say("above the %s limit: %s", a.Limit, reaches)
 	}
 	return w.Say("above the %s limit in %s: %s", a.Limit, format.Date(a.At), reaches)

@@ -8,17 +8,18 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var verdict = brief.Finding{Fact: brief.Text("Verdict")}
 
-func disk(gigabytes calc.Bytes, gaps ...gap.Gap) brief.Draft {
+func disk(gigabytes units.Bytes, gaps ...gap.Gap) brief.Draft {
 	return with(brief.Draft{
 		Question: "Input", Limit: 8000, Units: format.Decimal, Gaps: gaps,
 		Bars: []brief.Bar{{Label: "1 /data", Peak: gigabytes * 1e9, Size: 100e9}, {Label: "Rack lost", Peak: 200e9, Size: 100e9, Aside: true}},
@@ -86,7 +87,7 @@ func TestAnyDraftFitsTheWidthOfTheScreen(t *testing.T) {
 	d.Question, d.Extra = long, strings.Repeat("x\n", 9)
 	for i := range 50 {
 		d.Bars = append(d.Bars, brief.Bar{Label: "1 " + strings.Repeat("/directory", 12), Used: 1e9, Peak: 2e9, Size: 3e9, Note: "full in 3 to 6 d"})
-		d.Assumed = append(d.Assumed, calc.Assumption{Key: "retention.ms", Value: "7d"})
+		d.Assumed = append(d.Assumed, core.Assumption{Key: "retention.ms", Value: "7d"})
 		fix := brief.Fix{Settings: []string{fmt.Sprintf("disk=%dTB", i+2)}, Effect: "peaks at 80 %", Change: effect.Effect{Loss: effect.Retained}}
 		d.Add(brief.Entry{Says: brief.Text(fmt.Sprint(i, long)), Fixes: []brief.Fix{fix}})
 	}

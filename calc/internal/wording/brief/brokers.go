@@ -1,16 +1,16 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // FitsWithBrokers is the fullest disk with more brokers than were assumed.
 type FitsWithBrokers struct {
 	Brokers    int
-	Peak, Size calc.Bytes
+	Peak, Size units.Bytes
 }
 
 // Phrase returns words such as "with 3 brokers, it fits at 54 %".
@@ -115,7 +115,7 @@ func (NeedsMoves) Phrase(w Words) Phrase {
 
 // InTotal is the data of all replicas, before a solution for an assumed number of brokers.
 type InTotal struct {
-	Data    calc.Bytes
+	Data    units.Bytes
 	Brokers int
 	Fact    Part
 }

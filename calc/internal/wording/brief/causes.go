@@ -1,8 +1,8 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the causes of a disk that is too full.
@@ -25,7 +25,7 @@ func (m ReplicasMoved) Phrase(w Words) Phrase {
 // LargestTopic is the topic that has the largest share of the fullest disk's peak.
 type LargestTopic struct {
 	Topic        string // such as "topic orders"
-	Bytes, Peak  calc.Bytes
+	Bytes, Peak  units.Bytes
 	IsOnlyChange bool // the question already names it
 	OnEveryDisk  bool // it has that share of every disk, and so of the cluster's data
 }
@@ -38,7 +38,7 @@ func (t LargestTopic) Phrase(w Words) Phrase {
 // NoSingleTopic is a largest topic that is too small to be the cause.
 type NoSingleTopic struct {
 	Name        string
-	Bytes, Peak calc.Bytes
+	Bytes, Peak units.Bytes
 }
 
 // Phrase names the topic and its share.

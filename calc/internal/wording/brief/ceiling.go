@@ -3,9 +3,9 @@ package brief
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file words what a service does to a disk that reaches its [usage.Ceiling].
@@ -102,7 +102,7 @@ func (p proviso) sentence(w Words) Phrase {
 type AtThreshold struct {
 	Ceiling usage.Ceiling
 	Disk    Part
-	Full    calc.Millis // 0 or Never unless it matters
+	Full    units.Millis // 0 or Never unless it matters
 }
 
 // Phrase returns them. It is empty for any other ceiling.
@@ -114,7 +114,7 @@ func (t AtThreshold) Phrase(w Words) Phrase {
 	case c.Free > 0:
 		level = w.Say("its threshold is %s of free space", c.Free)
 	}
-	if t.Full > 0 && t.Full != calc.Never {
+	if t.Full > 0 && t.Full != units.Never {
 		otherwise = w.Say("without that option, %s", FillsUp{Disk: t.Disk, FullAt: FullAt{At: t.Full}})
 	}
 	return Several{level, otherwise}.Phrase(w)

@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file words the verdict on a change: it fits, it is above the limit from some day on, or a disk is full on some day.
 
 // Change is what the headline of a comparison needs beside its finding.
 type Change struct {
-	After     Amount      // the level that the change is judged by
-	AboveFrom calc.Millis // when a disk exceeds the limit; 0 if it does so at once, or if the time is not known
+	After     Amount       // the level that the change is judged by
+	AboveFrom units.Millis // when a disk exceeds the limit; 0 if it does so at once, or if the time is not known
 	// BeforeFull is when a disk that keeps growing passes the limit. It is empty for one that settles.
 	BeforeFull AlsoAbove
 	// HasDates is false if the times rest on an assumed retention.
@@ -22,7 +22,7 @@ type Change struct {
 	// HasRoughDates reports that growth decides when a disk passes its limit, so that an assumed retention only shifts the dates.
 	HasRoughDates bool
 	// Growth is the time for which After includes a growing throughput, or 0.
-	Growth calc.Millis
+	Growth units.Millis
 	// NamesDisks reports that the replicas were measured where they are, or that a disk is added, so that its name means something.
 	NamesDisks bool
 	// IsEmpty reports that nothing has been changed yet.
@@ -91,7 +91,7 @@ func (h *headline) sayAsChange(c Change) {
 func (c Change) showsDates() bool { return c.HasDates || c.HasRoughDates }
 
 // date is [DistantDate], unless the dates are rough. Those never have hours.
-func (c Change) date(at, other calc.Millis) string {
+func (c Change) date(at, other units.Millis) string {
 	if c.HasRoughDates {
 		return Words{}.Say("about %s", cmp.Or(DistantDate(at, other), format.RoundedDown(at))).String()
 	}
@@ -117,7 +117,7 @@ func (c Change) needs(w Words, share string) Phrase {
 // AlsoAbove continues the date of a full disk with that of the limit, by which a growing cluster needs more room.
 type AlsoAbove struct {
 	Limit Limit
-	At    calc.Millis
+	At    units.Millis
 
 	distant string // as in [FullAt]
 }
@@ -128,7 +128,7 @@ func (a AlsoAbove) Phrase(w Words) Phrase {
 }
 
 // Beside returns the part as [Finding.Only] of a disk that is full at some time, or nil unless its own date lies between today and then.
-func (a AlsoAbove) Beside(full calc.Millis) []Part {
+func (a AlsoAbove) Beside(full units.Millis) []Part {
 	if a.At <= 0 || a.At >= full {
 		return nil
 	}
@@ -193,7 +193,7 @@ func (c Change) level(w Words, f Fit, u Usage, followsAlert bool) (verdict, fact
 }
 
 // onEnlarged names the size that a share is of, if the disks do not have that from the start.
-func (c Change) onEnlarged(w Words, share Part, size calc.Bytes) Part {
+func (c Change) onEnlarged(w Words, share Part, size units.Bytes) Part {
 	if !c.isEnlarged {
 		return share
 	}
@@ -220,7 +220,7 @@ func (h *headline) joinReassignment() {
 // MayFillUp is a disk that gets full only at the upper end of a forecast. At is 0 if the time is not known.
 type MayFillUp struct {
 	Disk Part
-	At   calc.Millis
+	At   units.Millis
 }
 
 // Phrase returns words such as "broker 1 may fill up in 22 h or later".

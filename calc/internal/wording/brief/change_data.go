@@ -1,13 +1,13 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts about the data that a change deletes or copies.
 
 // FreesNow is what a change deletes at once of a measured size.
-type FreesNow struct{ Bytes, Today calc.Bytes }
+type FreesNow struct{ Bytes, Today units.Bytes }
 
 // Phrase returns words such as "this frees about 40 GB of today's 90 GB".
 func (f FreesNow) Phrase(w Words) Phrase {
@@ -15,19 +15,19 @@ func (f FreesNow) Phrase(w Words) Phrase {
 }
 
 // FreesInTotal is [FreesNow] beside the level of one disk.
-type FreesInTotal calc.Bytes
+type FreesInTotal units.Bytes
 
 // Phrase returns the sentence.
 func (f FreesInTotal) Phrase(w Words) Phrase {
-	return w.Say("the next retention check frees about %s in total", calc.Bytes(f))
+	return w.Say("the next retention check frees about %s in total", units.Bytes(f))
 }
 
 // Copies is the data that a reassignment copies.
-type Copies calc.Bytes
+type Copies units.Bytes
 
 // Phrase returns the sentence.
 func (c Copies) Phrase(w Words) Phrase {
-	return w.Say("the reassignment copies about %s", calc.Bytes(c))
+	return w.Say("the reassignment copies about %s", units.Bytes(c))
 }
 
 // SmallestRack is the number of brokers in the smallest and in the largest rack, if each has a replica of every partition.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file keeps the date of a changed cluster in the headline, and adds today's if there is room.
@@ -60,7 +60,7 @@ func (h *headline) findNewDate() {
 			f.Fact = newDate{FillsUp: full}
 		case h.leadsWithLoss && fact.IsTight && fact.Above.Beside(fact.Full) != nil: // the headline has no room for both dates
 			f.Fact = newDate{limit: h.Say("%s is above the %s limit after %s", fact.Disk, fact.Above.Limit, format.Date(fact.Above.At))}
-			if fact.Full != calc.Never {
+			if fact.Full != units.Never {
 				f.Then = FillsWithChange(full)
 			}
 		}

@@ -1,6 +1,6 @@
 package brief
 
-import "github.com/partsize/partsize/calc"
+import "github.com/partsize/partsize/calc/core"
 
 // OffsetsGrow continues a headline about disks whose brokers have no log cleaner.
 type OffsetsGrow struct{}
@@ -11,7 +11,7 @@ func (OffsetsGrow) Phrase(w Words) Phrase {
 }
 
 // CleanerOff is the setting that disables the log cleaner.
-type CleanerOff calc.Pair
+type CleanerOff core.Pair
 
 // Phrase returns the cause and the step.
 func (c CleanerOff) Phrase(w Words) Phrase {

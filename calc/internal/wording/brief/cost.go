@@ -3,10 +3,10 @@ package brief
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Cost is the monthly cost of the storage, and of the brokers if they have a price. Amounts are in cents, and rounded as by [money.Total].
@@ -17,8 +17,8 @@ type Cost struct {
 	// Enlarged is the total once autoscaling has enlarged the disks, or 0 if it does not. Cents has the disks as they are bought.
 	Enlarged, EnlargedBefore int64
 
-	Disks, DisksBefore     calc.Bytes // the size of all disks
-	Brokers, BrokersBefore int        // 0 if unknown
+	Disks, DisksBefore     units.Bytes // the size of all disks
+	Brokers, BrokersBefore int         // 0 if unknown
 
 	Servers, Remote int64 // the parts of Cents that are for brokers and for remote storage
 	// WithoutRemote reports that remote storage is left out, because its price is unknown or in another currency.

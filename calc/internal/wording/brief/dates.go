@@ -3,22 +3,22 @@ package brief
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Date is when something happens to a disk.
 type Date struct {
 	IsKnown bool
-	At      calc.Millis // may be Never
+	At      units.Millis // may be Never
 }
 
 // On returns a known date.
-func On(at calc.Millis) Date { return Date{IsKnown: true, At: at} }
+func On(at units.Millis) Date { return Date{IsKnown: true, At: at} }
 
 // OnlyIfReached returns the date, but leaves it open if it is Never.
 func (d Date) OnlyIfReached() Date {
-	if d.At == calc.Never {
+	if d.At == units.Never {
 		return Date{}
 	}
 	return d

@@ -1,9 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts about disk.growth outside a scan.
@@ -12,11 +12,11 @@ import (
 type ObservedGrowth struct {
 	Disk      Fullest
 	Above     AlsoAbove
-	Full      calc.Millis // Never if it is not known; the disk is then tight
-	Threshold AtThreshold // has the ceiling that Full is the date of
-	IsTight   bool        // only the limit is passed within the time to plan for
-	IsAtLimit bool        // the disk is at the limit today, so Above has no date
-	IsChanged bool        // the dates are those of a changed cluster
+	Full      units.Millis // Never if it is not known; the disk is then tight
+	Threshold AtThreshold  // has the ceiling that Full is the date of
+	IsTight   bool         // only the limit is passed within the time to plan for
+	IsAtLimit bool         // the disk is at the limit today, so Above has no date
+	IsChanged bool         // the dates are those of a changed cluster
 	// StaysAbove reports that the disk is above the limit today, and that the change never takes it below.
 	StaysAbove bool
 
@@ -40,7 +40,7 @@ func (o ObservedGrowth) Phrase(w Words) Phrase {
 		return w.Say("%s is at the %s limit today, and %s, %s", o.Disk, o.Above.Limit, o.condition(w), then)
 	case (o.IsTight || !isPlain) && above != nil:
 		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
-		if o.Full != calc.Never {
+		if o.Full != units.Never {
 			fact = w.Say("%s, and %s", fact, then)
 		}
 	default:
@@ -104,7 +104,7 @@ func standsAlone(fact Part) bool {
 type GrownTo struct {
 	Lost usage.Failure
 	Amount
-	Within calc.Millis
+	Within units.Millis
 	// IsChanged reports that the rows of a comparison have the level without the growth, so that one above the size needs no figure.
 	IsChanged bool
 }
@@ -123,8 +123,8 @@ func (g GrownTo) Phrase(w Words) Phrase {
 
 // GrowthInLevels is the daily growth of a disk before and after a change, and the time for which the bars of a screen include it, or 0.
 type GrowthInLevels struct {
-	Observed, Changed calc.Bytes
-	Time              calc.Millis
+	Observed, Changed units.Bytes
+	Time              units.Millis
 }
 
 // Phrase returns the sentence.
@@ -141,7 +141,7 @@ func (g GrowthInLevels) Phrase(w Words) Phrase {
 }
 
 // IncludesGrowth is the time for which a solved value leaves room.
-type IncludesGrowth calc.Millis
+type IncludesGrowth units.Millis
 
 // Phrase returns the clause.
 func (t IncludesGrowth) Phrase(w Words) Phrase {

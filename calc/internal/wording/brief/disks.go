@@ -3,10 +3,10 @@ package brief
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts that all questions about disks share.
@@ -17,8 +17,8 @@ type Fit struct {
 	Lost   usage.Failure // the case that is judged or, if the disks fit, the failure that they survive
 	// OrBroker reports that disks which survive a lost rack are fullest after a lost broker.
 	OrBroker bool
-	Until    calc.Millis // if not 0, the usage still grows after this simulated time
-	Limit    Limit       // the one that Tight exceeds
+	Until    units.Millis // if not 0, the usage still grows after this simulated time
+	Limit    Limit        // the one that Tight exceeds
 }
 
 // Phrase returns words such as "the data fits:".
@@ -122,7 +122,7 @@ func (d LogDir) Phrase(w Words) Phrase {
 }
 
 // Amount is the usage of a disk. Size is 0 if it is unknown.
-type Amount struct{ Bytes, Size calc.Bytes }
+type Amount struct{ Bytes, Size units.Bytes }
 
 // Phrase returns words such as "90 % (626 GiB of 700 GiB)".
 func (a Amount) Phrase(w Words) Phrase {
@@ -151,7 +151,7 @@ type Usage struct {
 	Amount
 	Basis Basis
 	Lost  usage.Failure // the case, if no verdict names it
-	Grown calc.Millis   // the time for which the figure includes disk.growth, or 0
+	Grown units.Millis  // the time for which the figure includes disk.growth, or 0
 }
 
 // Phrase returns words such as "the fullest broker peaks at 90 % (626 GiB of 700 GiB)".
@@ -177,7 +177,7 @@ func (u Usage) Phrase(w Words) Phrase {
 
 // FullAt is the time at which a disk is full.
 type FullAt struct {
-	At          calc.Millis
+	At          units.Millis
 	Within      bool // At is only the end of the interval in which it fills up
 	Now         bool // it was full when it was measured
 	Reassigning bool // At is 0, because the disk receives replicas
@@ -223,13 +223,13 @@ type FillsUp struct {
 func (f FillsUp) Phrase(w Words) Phrase { return f.on(w, f.Disk) }
 
 // Month is the period of produce.growth.
-const Month = 30 * calc.Day
+const Month = 30 * units.Day
 
 // Outgrown is a disk that a growing throughput takes above the maximum usage.
 type Outgrown struct {
 	Disk     Fullest
 	Limit    Limit
-	At, Full calc.Millis // Full is 0 if the disk does not fill up within the horizon
+	At, Full units.Millis // Full is 0 if the disk does not fill up within the horizon
 }
 
 // Phrase returns words such as "the fullest broker reaches the 80 % limit in 7 months, and is full in 11 months".
@@ -242,7 +242,7 @@ func (o Outgrown) Phrase(w Words) Phrase {
 }
 
 // Text formats one of its times: in months, unless it is soon or that would make both equal.
-func (o Outgrown) Text(t calc.Millis) string {
+func (o Outgrown) Text(t units.Millis) string {
 	if o.At < 3*Month || o.At/Month == o.Full/Month {
 		return format.Date(t)
 	}
@@ -250,7 +250,7 @@ func (o Outgrown) Text(t calc.Millis) string {
 }
 
 // DistantDate returns a time in months, unless the other date of the same disk is in that month. It is "" for a time that is soon.
-func DistantDate(at, other calc.Millis) string {
+func DistantDate(at, other units.Millis) string {
 	if at < 3*Month {
 		return ""
 	}
@@ -283,8 +283,8 @@ func (AtSizeLimits) Phrase(w Words) Phrase { return w.Say("at the size limits") 
 // StillGrowing is a peak that is only that of the simulated time.
 type StillGrowing struct {
 	Fact  Part
-	After calc.Millis // 0 if the verdict has the time
-	Tight bool        // the fact is itself a warning
+	After units.Millis // 0 if the verdict has the time
+	Tight bool         // the fact is itself a warning
 }
 
 // Phrase returns the fact with its condition.

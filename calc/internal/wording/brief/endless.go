@@ -1,14 +1,14 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Endless is the topics that keep their records forever.
 type Endless struct {
-	Topics Some       // empty for the only topic
-	PerDay calc.Bytes // with all replicas; 0 if the throughput changes over time
+	Topics Some        // empty for the only topic
+	PerDay units.Bytes // with all replicas; 0 if the throughput changes over time
 }
 
 // Phrase returns words such as "topic audit grows without limit, by 259 GB per day with replicas".
@@ -25,9 +25,9 @@ func (e Endless) Phrase(w Words) Phrase {
 }
 
 // SizesAfter is the time that the figures for [Endless] topics are for.
-type SizesAfter calc.Millis
+type SizesAfter units.Millis
 
 // Phrase returns the sentence.
 func (t SizesAfter) Phrase(w Words) Phrase {
-	return w.Say("no disk lasts forever, so the sizes are those after %s", calc.Millis(t))
+	return w.Say("no disk lasts forever, so the sizes are those after %s", units.Millis(t))
 }

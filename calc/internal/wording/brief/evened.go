@@ -3,16 +3,16 @@ package brief
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Evened is the most that moves between today's disks can gain.
 type Evened struct {
 	Best   Bar
-	Full   Date       // of the first disk
-	Copies calc.Bytes // at least
+	Full   Date        // of the first disk
+	Copies units.Bytes // at least
 }
 
 // Phrase returns the sentences.

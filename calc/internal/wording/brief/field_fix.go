@@ -3,12 +3,12 @@ package brief
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // FitsWith labels a value with which the disks fit. until is the time for which they do, or 0 for any.
-func FitsWith(value string, until calc.Millis) string {
+func FitsWith(value string, until units.Millis) string {
 	if until > 0 {
 		return fmt.Sprintf("Fits for %s with %s", format.SpellOut(format.Horizon(until)), value)
 	}

@@ -3,13 +3,13 @@ package brief
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // UsedShare is [format.Share] for a measured volume. One that is full is at least 100 %.
-func UsedShare(used, size calc.Bytes) string {
+func UsedShare(used, size units.Bytes) string {
 	if measured.IsFull(used, size) {
 		used = max(used, size)
 	}

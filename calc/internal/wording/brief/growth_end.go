@@ -1,8 +1,8 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts about a disk.growth that Kafka ends.
@@ -11,7 +11,7 @@ import (
 type LevelsOff struct {
 	Disk Fullest
 	Amount
-	After calc.Millis
+	After units.Millis
 	Above Limit // the limit that the level exceeds, or 0
 }
 
@@ -26,11 +26,11 @@ func (l LevelsOff) Phrase(w Words) Phrase {
 
 // IfGrowthEnds is the most that the disks need if the growth lasts for only one retention time.
 type IfGrowthEnds struct {
-	Retention calc.Millis
+	Retention units.Millis
 	Disk      Fullest
 	Amount
-	Enough     calc.Bytes // the disk size to name in place of the level, or 0
-	IsInstance bool       // that size is the storage of a whole instance
+	Enough     units.Bytes // the disk size to name in place of the level, or 0
+	IsInstance bool        // that size is the storage of a whole instance
 }
 
 // Phrase returns the sentence.

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var (
@@ -111,19 +111,19 @@ func TestNoGapHidesAnAlert(t *testing.T) {
 
 func TestNamesKeepTheirCase(t *testing.T) {
 	w := brief.Words{Units: format.Decimal}
-	assert.Equal(t, "orders needs 2 GB.", w.Sentences(w.Say("%s needs %s", "orders", calc.Bytes(2e9))))
-	assert.Equal(t, "The disk is full after 1 d.", w.Sentences(brief.FillsUp{Disk: brief.TheDisk, FullAt: brief.FullAt{At: calc.Day}}))
+	assert.Equal(t, "orders needs 2 GB.", w.Sentences(w.Say("%s needs %s", "orders", units.Bytes(2e9))))
+	assert.Equal(t, "The disk is full after 1 d.", w.Sentences(brief.FillsUp{Disk: brief.TheDisk, FullAt: brief.FullAt{At: units.Day}}))
 	assert.Equal(t, "Ánd the disk.", w.Sentences(w.Say("ánd %s", brief.TheDisk)))
 	assert.Equal(t, "The disk: orders.", w.Sentences(w.Say("%[2]s: %[1]s", "orders", brief.TheDisk)), "a translation may reorder the values")
 }
 
 func TestMeasuredVolumeIsFullWithoutRoomForABatch(t *testing.T) {
-	const size = calc.Bytes(500e9)
-	for free, want := range map[calc.Bytes]struct{ status, share string }{
-		20 * calc.KiB:  {brief.Fails, "100 %"},
-		calc.MiB + 11:  {brief.Fails, "100 %"},
-		calc.MiB + 12:  {brief.Tight, "99 %"},
-		200 * calc.GiB: {brief.OK, "57 %"},
+	const size = units.Bytes(500e9)
+	for free, want := range map[units.Bytes]struct{ status, share string }{
+		20 * units.KiB:  {brief.Fails, "100 %"},
+		units.MiB + 11:  {brief.Fails, "100 %"},
+		units.MiB + 12:  {brief.Tight, "99 %"},
+		200 * units.GiB: {brief.OK, "57 %"},
 	} {
 		b := brief.Draft{Limit: 8000, Bars: []brief.Bar{{Label: "Disk", Used: size - free, Size: size}}}.Brief()
 		assert.Equal(t, want.status, b.Status, "%d free", free)
@@ -144,7 +144,7 @@ func TestWorstStatus(t *testing.T) {
 }
 
 func TestUsageAboveTheLimitComesBeforeAGap(t *testing.T) {
-	for used, want := range map[calc.Bytes]string{
+	for used, want := range map[units.Bytes]string{
 		80e9: "The result is unknown without the throughput. So far, the disk is at 80 % (80 GB of 100 GB) now",
 		81e9: "The disk is at 81 % (81 GB of 100 GB) now; the rest is unknown without the throughput",
 	} {

@@ -1,16 +1,19 @@
 package brief
 
-import "github.com/partsize/partsize/calc"
+import (
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/units"
+)
 
 // SafeIfAsProperty is the verdict on a retention of the metadata that only a broker's property shows. A negative one is unlimited.
-type SafeIfAsProperty calc.Millis
+type SafeIfAsProperty units.Millis
 
 // Phrase returns the sentence.
 func (retention SafeIfAsProperty) Phrase(w Words) Phrase {
 	if retention < 0 {
-		return w.Say("remote data is safe only if %s has an unlimited retention", calc.MetadataTopicName)
+		return w.Say("remote data is safe only if %s has an unlimited retention", core.MetadataTopicName)
 	}
-	return w.Say("remote data is safe only if %s has a retention of %s", calc.MetadataTopicName, calc.Millis(retention))
+	return w.Say("remote data is safe only if %s has a retention of %s", core.MetadataTopicName, units.Millis(retention))
 }
 
 // PropertyOnlyCreates is the reason for [SafeIfAsProperty].

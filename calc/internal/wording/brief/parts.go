@@ -5,10 +5,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Part is a fact that a brief can put into words. It is a small struct of figures and names. Questions fill in its fields, and
@@ -160,11 +160,11 @@ func (w Words) value(arg any) any {
 	switch v := arg.(type) {
 	case Part:
 		return v.Phrase(w)
-	case calc.Bytes:
+	case units.Bytes:
 		return w.Units.Size(v)
-	case calc.ByteRate:
+	case units.ByteRate:
 		return w.Units.Rate(v)
-	case calc.Millis:
+	case units.Millis:
 		return format.Duration(v)
 	}
 	return arg

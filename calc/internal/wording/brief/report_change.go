@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the report of a change. It leads with the decision: the verdict, the cost, the deadline, and one table of options.
@@ -218,7 +218,7 @@ func (r *report) peak(p Prospect) string {
 }
 
 // outcome returns the notes about the peak of one side. usual is the time in the header of the table.
-func (r *report) outcome(p Prospect, usual calc.Millis) (notes []string) {
+func (r *report) outcome(p Prospect, usual units.Millis) (notes []string) {
 	w := r.Words()
 	var alarm Part
 	switch status := r.Limit.Status(p.Peak.Bytes, p.Peak.Size); {
@@ -253,7 +253,7 @@ func (r *report) notesOfChange() (notes []string) {
 		notes = append(notes, strong("not certain, because input is missing"))
 	}
 	if freed, isKnown := r.Change.Frees.(FreesInTotal); r.DeletesRecords() && isKnown {
-		notes = append(notes, fmt.Sprintf("%s %s at once", strong("deletes records,"), text(r.Units.Size(calc.Bytes(freed)))))
+		notes = append(notes, fmt.Sprintf("%s %s at once", strong("deletes records,"), text(r.Units.Size(units.Bytes(freed)))))
 	} else if r.DeletesRecords() {
 		notes = append(notes, strong("deletes records"))
 	}

@@ -1,9 +1,10 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the data of a report. The writer only words it.
@@ -17,7 +18,7 @@ type Appendix struct {
 	Subject    string // what the question is about, for a title without a change; may be ""
 	Service    string // the name of a managed service, or ""
 	Ceiling    usage.Ceiling
-	Assumed    []calc.Assumption
+	Assumed    []core.Assumption
 	OfInstance bool // a service judges the storage of a whole instance, by its own limit
 	IsUpperEnd bool // the figures are [AtUpperEnd]
 
@@ -33,7 +34,7 @@ type Edit struct {
 	Words              Part
 	Key, Before, After string // "" for a new topic and for a load; a value is "" if it is not set
 	IsLoad             bool
-	Starts             calc.Millis // when that load starts
+	Starts             units.Millis // when that load starts
 }
 
 // Handover is what a report has beside its [Brief]. All of it is optional.
@@ -46,7 +47,7 @@ type Handover struct {
 
 	Link   string      // an address that opens the same answer
 	NoLink string      // a clause that says why there is none
-	Inputs []calc.Pair // they are listed if there is no link
+	Inputs []core.Pair // they are listed if there is no link
 
 	Version string // of Kafka
 	// ScannedOn is the day on which the disks were measured, or "".
@@ -70,9 +71,9 @@ type Commands struct {
 // Hardware is the brokers of a cluster. The zero value is unknown.
 type Hardware struct {
 	Brokers int
-	Disks   int        // per broker
-	Each    calc.Bytes // the size of a disk; 0 if they differ
-	Storage string     // the total of a service as it was typed, or ""
+	Disks   int         // per broker
+	Each    units.Bytes // the size of a disk; 0 if they differ
+	Storage string      // the total of a service as it was typed, or ""
 }
 
 // Options are the fixes of one cluster.
@@ -89,7 +90,7 @@ type Options struct {
 type Option struct {
 	Fix
 	Cost Cost
-	Each calc.Bytes // the size of a disk, if the fix sets that
+	Each units.Bytes // the size of a disk, if the fix sets that
 }
 
 // Decision sets a change beside what happens without it.
@@ -119,7 +120,7 @@ const (
 type Prospect struct {
 	Today     Amount // empty if it is unknown; like Peak, it is after the failure Lost
 	Peak      Amount
-	Within    calc.Millis // the time for which Peak includes a rise, or 0
+	Within    units.Millis // the time for which Peak includes a rise, or 0
 	Lost      usage.Failure
 	IsAtLeast bool // some topics are not counted
 	// IsUpperEnd reports that it is for the upper end of the measured throughput, because only that fills a disk.
@@ -130,9 +131,9 @@ type Prospect struct {
 
 // Deadlines are when a cluster runs out of room, and how it grows until then.
 type Deadlines struct {
-	AboveAt calc.Millis // when a disk passes the limit; 0 if it never does, if it does so at once, or if the time is not known
-	Full    *FullAt     // may be nil
+	AboveAt units.Millis // when a disk passes the limit; 0 if it never does, if it does so at once, or if the time is not known
+	Full    *FullAt      // may be nil
 
-	Daily   calc.Bytes // disk.growth
-	Traffic string     // the growth of the throughput as it was typed, such as "45 % per year", or ""
+	Daily   units.Bytes // disk.growth
+	Traffic string      // the growth of the throughput as it was typed, such as "45 % per year", or ""
 }

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says in the report of a change by when it must be made.
@@ -32,7 +32,7 @@ func (p Prospect) isBetterThan(other Prospect) bool {
 	if other.Full != nil && (p.Full == nil || p.Full.At > other.Full.At) {
 		return true
 	}
-	return p.Peak.Size > 0 && p.Peak.Bytes+p.Peak.Size/200 < calc.Bytes(intmath.MulDiv(int64(other.Peak.Bytes), int64(p.Peak.Size), int64(other.Peak.Size)))
+	return p.Peak.Size > 0 && p.Peak.Bytes+p.Peak.Size/200 < units.Bytes(intmath.MulDiv(int64(other.Peak.Bytes), int64(p.Peak.Size), int64(other.Peak.Size)))
 }
 
 func (r *report) isAboveToday(p Prospect) bool {

@@ -1,15 +1,15 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Restore says when a retention that is shortened beside a load may return. Restored any earlier, it keeps the records of the load.
 type Restore struct {
 	// LoadStarts is the time from today until the load starts. Lasts and After count from that start: until the load ends, and until its
 	// last records have expired.
-	LoadStarts, Lasts, After calc.Millis
+	LoadStarts, Lasts, After units.Millis
 	// Level is the fullest disk once the old retention has filled up again. Its Size is 0 if that is not known.
 	Level Amount
 	Fits  bool // Level is known, and within the limit
@@ -42,12 +42,12 @@ func (r Restore) TooEarly() Part {
 }
 
 // Later is the time until a load starts.
-type Later calc.Millis
+type Later units.Millis
 
 // Phrase returns words such as "10 months" or "45 days".
 func (l Later) Phrase(w Words) Phrase {
-	if t := calc.Millis(l); t >= 2*Month && t%Month == 0 && !format.IsYears(t) {
+	if t := units.Millis(l); t >= 2*Month && t%Month == 0 && !format.IsYears(t) {
 		return w.Say("%d months", int64(t/Month))
 	}
-	return w.Say("%s", format.SpellOut(format.Horizon(calc.Millis(l))))
+	return w.Say("%s", format.SpellOut(format.Horizon(units.Millis(l))))
 }

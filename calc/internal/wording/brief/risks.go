@@ -1,8 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the words for risks that every question reports.
@@ -16,7 +17,7 @@ func (Orphans) Phrase(w Words) Phrase { return w.Say("a restart can make remote 
 // ShortMetadata is the cause of [Orphans] if the retention time of the metadata is too short. A negative time is unlimited.
 type ShortMetadata struct {
 	Topics                   []string // a topic without a name is ""
-	Kept, Retention, Advised calc.Millis
+	Kept, Retention, Advised units.Millis
 }
 
 // Phrase implements [Part].
@@ -37,10 +38,10 @@ func (m ShortMetadata) Phrase(w Words) Phrase {
 	}
 	if m.Kept >= 0 && m.Retention >= m.Kept {
 		return w.Say("%s is retained for %s, but %s can keep its segments longer than its retention of %s (KAFKA-15682). Set retention.ms=%s on %s",
-			calc.MetadataTopicName, m.Retention, subject, m.Kept, advised, calc.MetadataTopicName)
+			core.MetadataTopicName, m.Retention, subject, m.Kept, advised, core.MetadataTopicName)
 	}
 	return w.Say("%s is retained for only %s, but %s keeps its segments %s (KAFKA-15682). Set retention.ms=%s on %s",
-		calc.MetadataTopicName, m.Retention, subject, kept, advised, calc.MetadataTopicName)
+		core.MetadataTopicName, m.Retention, subject, kept, advised, core.MetadataTopicName)
 }
 
 // LimitedMetadata says that the metadata topic has a size limit.
@@ -48,12 +49,12 @@ type LimitedMetadata struct{}
 
 // Phrase implements [Part].
 func (LimitedMetadata) Phrase(w Words) Phrase {
-	return w.Say("%s has a size limit, which can orphan remote segments (KAFKA-15682). Set retention.bytes=-1 on it", calc.MetadataTopicName)
+	return w.Say("%s has a size limit, which can orphan remote segments (KAFKA-15682). Set retention.bytes=-1 on it", core.MetadataTopicName)
 }
 
 // SafeMetadata says that the metadata has a retention time, and that it is long enough.
 type SafeMetadata struct {
-	Retention calc.Millis
+	Retention units.Millis
 	HasTopics bool // otherwise it is long enough only for an assumed topic
 }
 
@@ -61,7 +62,7 @@ type SafeMetadata struct {
 func (m SafeMetadata) Phrase(w Words) Phrase {
 	if !m.HasTopics {
 		return w.Say("%s is retained for %s, which is unsafe if a tiered topic keeps its segments that long. The files show no topics",
-			calc.MetadataTopicName, m.Retention)
+			core.MetadataTopicName, m.Retention)
 	}
 	return w.Say("the remote log metadata is safe: its retention of %s outlasts every remote segment", m.Retention)
 }
@@ -69,8 +70,8 @@ func (m SafeMetadata) Phrase(w Words) Phrase {
 // CutShort says that a size limit deletes records before the retention time that was asked for.
 type CutShort struct {
 	Topic        string // such as "topic orders"
-	Kept, Wanted calc.Millis
-	Limit        calc.Bytes
+	Kept, Wanted units.Millis
+	Limit        units.Bytes
 	Default      bool // nobody has set the limit; it is the service's default
 	ByTime       bool // a retention.ms of Kept is the cause, and not a size limit
 }
@@ -97,7 +98,7 @@ type LossOn struct {
 func (c LossOn) Phrase(w Words) Phrase { return w.Say("on %s, %s", c.Service, c.Loss) }
 
 // KeptOnly is [CutShort] for a headline.
-type KeptOnly struct{ Kept, Wanted calc.Millis }
+type KeptOnly struct{ Kept, Wanted units.Millis }
 
 // Phrase implements [Part].
 func (k KeptOnly) Phrase(w Words) Phrase {
@@ -107,9 +108,9 @@ func (k KeptOnly) Phrase(w Words) Phrase {
 // MayCutShort is [CutShort] for a default size limit and an unknown throughput.
 type MayCutShort struct {
 	Topic  string
-	Wanted calc.Millis
-	Limit  calc.Bytes
-	Rate   calc.ByteRate // the highest per partition at which Wanted is kept
+	Wanted units.Millis
+	Limit  units.Bytes
+	Rate   units.ByteRate // the highest per partition at which Wanted is kept
 }
 
 // Phrase implements [Part].

@@ -1,9 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has facts about a running cluster that hold although some input is missing.
@@ -33,17 +33,17 @@ func (o OnlySizeLimit) Phrase(w Words) Phrase {
 }
 
 // RoomFor is the time until a disk is full if the topics of unknown retention delete nothing.
-type RoomFor calc.Millis
+type RoomFor units.Millis
 
 // Phrase returns words such as "the disks have room for at least 19 h".
 func (r RoomFor) Phrase(w Words) Phrase {
-	return w.Say("the disks have room for at least %s", format.RoundedDown(calc.Millis(r)))
+	return w.Say("the disks have room for at least %s", format.RoundedDown(units.Millis(r)))
 }
 
 // UnknownRetention qualifies the figures for running topics whose retention time no file shows.
 type UnknownRetention struct {
 	Topics    string
-	Retention calc.Millis
+	Retention units.Millis
 }
 
 // Phrase returns the sentences.

@@ -1,9 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts of a scan. A date is a day in words, or "" for a snapshot that is recent.
@@ -54,12 +54,12 @@ func (n NoLeader) Phrase(w Words) Phrase {
 // InReplicas is the usage of a log directory whose capacity is unknown.
 type InReplicas struct {
 	Name    string
-	Used    calc.Bytes
+	Used    units.Bytes
 	Partial bool // the input does not show all its replicas
 	Date    string
 	// Peak is the upper end of the forecast until Horizon, which is 0 without one.
-	Peak    calc.Bytes
-	Horizon calc.Millis
+	Peak    units.Bytes
+	Horizon units.Millis
 }
 
 // Phrase returns words such as "/data uses 3 GiB in replicas".
@@ -121,8 +121,8 @@ const (
 // Outlook is when a volume fills up. It has no subject.
 type Outlook struct {
 	Chance           Chance
-	Earliest, Latest *calc.Millis // nil if unknown
-	Horizon          calc.Millis
+	Earliest, Latest *units.Millis // nil if unknown
+	Horizon          units.Millis
 	About            bool // both times are the same estimate
 }
 
@@ -163,7 +163,7 @@ func (o PastOutlook) Phrase(w Words) Phrase {
 
 // LacksForMove is the outlook of a volume that a running reassignment overfills.
 type LacksForMove struct {
-	Bytes calc.Bytes
+	Bytes units.Bytes
 	IsOld bool
 }
 
@@ -207,7 +207,7 @@ func (f Forecast) Phrase(w Words) Phrase {
 // NoneFillsUp is the all-clear of a scan.
 type NoneFillsUp struct {
 	OnlySeen bool // some log directories are missing, or have no forecast
-	Horizon  calc.Millis
+	Horizon  units.Millis
 	Expected Amount // the highest peak at the mean traffic, as the bars show it
 	Highest  Amount // the same at the upper end of the traffic
 	Date     string // that of the horizon
@@ -246,7 +246,7 @@ func (n WithoutForecast) Phrase(w Words) Phrase {
 // OthersAtRisk is the number of other log directories that may fill up.
 type OthersAtRisk struct {
 	Count   int
-	Horizon calc.Millis
+	Horizon units.Millis
 	Date    string // that of the horizon
 }
 
@@ -272,10 +272,10 @@ func (u UnseenBrokers) Phrase(w Words) Phrase {
 // Growth is the topic that causes most of the growth of a log directory.
 type Growth struct {
 	Topic        string
-	Bytes, Total calc.Bytes
+	Bytes, Total units.Bytes
 	Observation  string // a sentence about a change of its traffic, or ""
 	// Age is that of its oldest record. Retention is 0 unless the topic is still filling up.
-	Age, Retention calc.Millis
+	Age, Retention units.Millis
 }
 
 // Phrase returns words such as "topic audit causes 96 % of the growth", or none without a topic.
@@ -307,7 +307,7 @@ type LargeTopic struct {
 	Level       Level  // of its replicas on the disk
 	Observation string // a sentence about a change of its traffic, or ""
 	// Age is that of its oldest record, or 0 if it is unknown. Retention is 0 unless the topic is still filling up.
-	Age, Retention calc.Millis
+	Age, Retention units.Millis
 }
 
 // Phrase returns words such as "topic audit uses 82 % of the disk, and its oldest record is 7 d old".
@@ -324,6 +324,6 @@ func (t LargeTopic) Phrase(w Words) Phrase {
 	return uses
 }
 
-func fillingUp(w Words, fact Phrase, age, retention calc.Millis) Phrase {
+func fillingUp(w Words, fact Phrase, age, retention units.Millis) Phrase {
 	return w.Say("%s: it holds only %s of its retention of %s so far", fact, format.RoundedDown(age), retention)
 }

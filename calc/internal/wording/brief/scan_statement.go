@@ -3,11 +3,11 @@ package brief
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the facts that lead the answer about a running cluster, their causes, and the sentences of the next line.
@@ -45,7 +45,7 @@ func (l Level) Phrase(w Words) Phrase {
 func (l Level) IsBelow(other Level) bool {
 	limit := other.Bytes - other.Bytes/100
 	if l.Size > 0 && other.Size > 0 {
-		limit = calc.Bytes(intmath.MulDiv(int64(max(limit, 0)), int64(l.Size), int64(other.Size)))
+		limit = units.Bytes(intmath.MulDiv(int64(max(limit, 0)), int64(l.Size), int64(other.Size)))
 	}
 	return l.Bytes < limit
 }
@@ -84,7 +84,7 @@ func (e Emptiest) Phrase(w Words) Phrase {
 // TopicShare is the share of the largest topic.
 type TopicShare struct {
 	Topic        string
-	Bytes, Total calc.Bytes
+	Bytes, Total units.Bytes
 	Partial      bool // the input does not show all replicas
 }
 
@@ -116,16 +116,16 @@ type Due struct{ Disk, Outlook Part }
 func (d Due) Phrase(w Words) Phrase { return w.Say("%s %s", d.Disk, d.Outlook) }
 
 // DailyGrowth is the value of disk.growth.
-type DailyGrowth calc.Bytes
+type DailyGrowth units.Bytes
 
 // Phrase returns words such as "40 GB per day", in the units in which it was probably written.
 func (g DailyGrowth) Phrase(w Words) Phrase {
-	return w.Say("%s per day", format.UnitsOf(calc.Bytes(g), w.Units).Size(calc.Bytes(g)))
+	return w.Say("%s per day", format.UnitsOf(units.Bytes(g), w.Units).Size(units.Bytes(g)))
 }
 
 // FreeSpace is the room on a disk.
 type FreeSpace struct {
-	Bytes  calc.Bytes
+	Bytes  units.Bytes
 	Growth DailyGrowth // 0 unless it decides when the disk is full
 }
 
@@ -141,7 +141,7 @@ func (f FreeSpace) Phrase(w Words) Phrase {
 type FullAtGrowth struct {
 	Disk   Part
 	Growth DailyGrowth
-	In     calc.Millis
+	In     units.Millis
 }
 
 // Phrase returns words such as "at 40 GB per day, the disk fills up in about 50 d".
@@ -165,8 +165,8 @@ func (r RetentionGuessed) Phrase(w Words) Phrase {
 
 // PeaksAt is the upper end of the forecast for a log directory whose capacity is unknown.
 type PeaksAt struct {
-	Bytes   calc.Bytes
-	Horizon calc.Millis
+	Bytes   units.Bytes
+	Horizon units.Millis
 }
 
 // Phrase returns words such as "usage peaks at up to 1.31 TiB within 30 d".
@@ -178,10 +178,10 @@ func (p PeaksAt) Phrase(w Words) Phrase {
 type Shift struct {
 	Disk     Part
 	From, To Level
-	Exact    bool        // To is a sum of measured sizes, and no forecast
-	Within   calc.Millis // for a rise
-	Still    Outlook     // if the disk fills up anyway
-	Again    Level       // the peak, if the usage rises again after a drop; otherwise its Bytes are 0
+	Exact    bool         // To is a sum of measured sizes, and no forecast
+	Within   units.Millis // for a rise
+	Still    Outlook      // if the disk fills up anyway
+	Again    Level        // the peak, if the usage rises again after a drop; otherwise its Bytes are 0
 }
 
 // Shows reports whether the two figures differ once they are rounded.
@@ -220,7 +220,7 @@ func (s Still) Phrase(w Words) Phrase {
 }
 
 // NoneFullWithin is [NoneFillsUp] without the peak.
-type NoneFullWithin calc.Millis
+type NoneFullWithin units.Millis
 
 // Phrase returns the sentence.
 func (n NoneFullWithin) Phrase(w Words) Phrase {
@@ -294,18 +294,18 @@ func (r RecordsStay) Phrase(w Words) Phrase {
 }
 
 // PastRetention is how far the oldest closed segment is past a retention that the user has entered.
-type PastRetention calc.Millis
+type PastRetention units.Millis
 
 // Phrase returns the fact and its usual causes.
 func (p PastRetention) Phrase(w Words) Phrase {
 	return w.Say("closed segments are up to %s past that retention. If it applies already, the usual causes are a future timestamp, "+
-		"and a cleanup.policy without delete", format.RoundedDown(calc.Millis(p)))
+		"and a cleanup.policy without delete", format.RoundedDown(units.Millis(p)))
 }
 
 // LimitPerPartition is a size limit whose partitions together exceed a disk.
 type LimitPerPartition struct {
 	Topic, Key string
-	Total      calc.Bytes // of the replicas on the disk
+	Total      units.Bytes // of the replicas on the disk
 }
 
 // Phrase returns words such as "the retention.bytes of events applies to each partition, and allows 400 GiB on this disk".
@@ -317,7 +317,7 @@ func (l LimitPerPartition) Phrase(w Words) Phrase {
 type Remedy struct {
 	Text, Loss, Note string
 	Balances         bool
-	Free             calc.Bytes // with On, the question for the ways to free space; 0 if there is none
+	Free             units.Bytes // with On, the question for the ways to free space; 0 if there is none
 	On               string
 	Settles          gap.Next // the step of the gaps that it completes too
 	InFree           bool     // the answer to that question has the commands of this step

@@ -1,8 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts of a check against a managed service, and of the check of the remote log metadata.
@@ -119,11 +120,11 @@ const (
 )
 
 // AtRiskFrom is [AtRisk] from some time on.
-type AtRiskFrom calc.Millis
+type AtRiskFrom units.Millis
 
 // Phrase returns words such as "at risk: once the topic is 14 d old,".
 func (t AtRiskFrom) Phrase(w Words) Phrase {
-	return w.Say("at risk: once the topic is %s old,", calc.Millis(t))
+	return w.Say("at risk: once the topic is %s old,", units.Millis(t))
 }
 
 // NothingTiered is the fact for input without a tiered topic.
@@ -150,15 +151,15 @@ type MetadataDeletedFirst struct{}
 
 // Phrase returns the cause.
 func (MetadataDeletedFirst) Phrase(w Words) Phrase {
-	return w.Say("%s is deleted before the segments that it describes. No broker can read or delete such orphaned segments (KAFKA-15682)", calc.MetadataTopicName)
+	return w.Say("%s is deleted before the segments that it describes. No broker can read or delete such orphaned segments (KAFKA-15682)", core.MetadataTopicName)
 }
 
 // OrphanedByRestart is the remote segments that a restart of all brokers orphans.
 type OrphanedByRestart struct {
-	At       calc.Millis
+	At       units.Millis
 	Worst    bool // nobody chose the time
 	Segments int64
-	Bytes    calc.Bytes
+	Bytes    units.Bytes
 }
 
 // Phrase returns the time and the loss.
@@ -171,11 +172,11 @@ func (o OrphanedByRestart) Phrase(w Words) Phrase {
 }
 
 // MetadataNeeds is the minimum safe retention of the metadata.
-type MetadataNeeds calc.Millis
+type MetadataNeeds units.Millis
 
 // Phrase says "more than", because the time is rounded. A table has the exact one.
 func (least MetadataNeeds) Phrase(w Words) Phrase {
-	return w.Say("%s needs more than %s of retention", calc.MetadataTopicName, calc.Millis(least))
+	return w.Say("%s needs more than %s of retention", core.MetadataTopicName, units.Millis(least))
 }
 
 // DefaultIsSafe follows [MetadataNeeds].
@@ -195,15 +196,15 @@ type MetadataKeepsGrowing struct{}
 
 // Phrase returns the fact.
 func (MetadataKeepsGrowing) Phrase(w Words) Phrase {
-	return w.Say("%s never stops growing", calc.MetadataTopicName)
+	return w.Say("%s never stops growing", core.MetadataTopicName)
 }
 
 // MetadataGrows is the yearly growth of metadata that is never deleted.
-type MetadataGrows calc.Bytes
+type MetadataGrows units.Bytes
 
 // Phrase returns the growth.
 func (b MetadataGrows) Phrase(w Words) Phrase {
-	return w.Say("%s grows by %s per year", calc.MetadataTopicName, calc.Bytes(b))
+	return w.Say("%s grows by %s per year", core.MetadataTopicName, units.Bytes(b))
 }
 
 // MetadataOutlives is the fact for metadata that is kept long enough.
@@ -222,9 +223,9 @@ type MetadataTooShort struct {
 // Phrase returns the reason.
 func (m MetadataTooShort) Phrase(w Words) Phrase {
 	if m.SizeLimit == "" {
-		return w.Say("the retention of %s is below the safe minimum", calc.MetadataTopicName)
+		return w.Say("the retention of %s is below the safe minimum", core.MetadataTopicName)
 	}
-	return w.Say("%s is limited to %s per partition, so older events are deleted regardless of retention.ms", calc.MetadataTopicName, m.SizeLimit)
+	return w.Say("%s is limited to %s per partition, so older events are deleted regardless of retention.ms", core.MetadataTopicName, m.SizeLimit)
 }
 
 // OfMetadata is the result of the metadata check in the answer to another question.

@@ -1,8 +1,8 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts for services that delete or reserve storage by their own rules.
@@ -34,14 +34,14 @@ func (c Cleanup) Phrase(w Words) Phrase {
 // UntilFull is the reason why expired records stay on a service with a [Cleanup].
 type UntilFull struct {
 	Cleanup
-	Age       calc.Millis // of the record in question, or 0
-	Retention calc.Millis
-	Fill      calc.Millis // the time in which a segment fills; 0 if it is unknown
-	Most      calc.Millis // the highest age, if Fill is known
+	Age       units.Millis // of the record in question, or 0
+	Retention units.Millis
+	Fill      units.Millis // the time in which a segment fills; 0 if it is unknown
+	Most      units.Millis // the highest age, if Fill is known
 }
 
 // NamesTime reports whether the time of the daily cleanup is the main cause.
-func (u UntilFull) NamesTime() bool { return u.Daily && 0 < u.Fill && u.Fill < calc.Day }
+func (u UntilFull) NamesTime() bool { return u.Daily && 0 < u.Fill && u.Fill < units.Day }
 
 // Phrase returns the age and its main cause.
 func (u UntilFull) Phrase(w Words) Phrase {
@@ -62,8 +62,8 @@ func (u UntilFull) Phrase(w Words) Phrase {
 
 // DeletedAfter is the age at which a service deletes records to free its disk.
 type DeletedAfter struct {
-	Topic          string      // "" if there is only one
-	Age, Retention calc.Millis // Retention is negative if it is unlimited
+	Topic          string       // "" if there is only one
+	Age, Retention units.Millis // Retention is negative if it is unlimited
 	Percent        int64
 }
 
@@ -83,7 +83,7 @@ func (d DeletedAfter) Phrase(w Words) Phrase {
 // ReachesThreshold is the time at which the disk of an instance reaches a threshold.
 type ReachesThreshold struct {
 	Percent int64
-	At      calc.Millis
+	At      units.Millis
 }
 
 // Phrase returns words such as "the disk reaches 90 % after 75 d".
@@ -94,8 +94,8 @@ func (r ReachesThreshold) Phrase(w Words) Phrase {
 // Reserves is the storage that a service sets aside for one topic.
 type Reserves struct {
 	Service     string
-	Each, Total calc.Bytes
-	Before      calc.Bytes // Total before a change, or 0
+	Each, Total units.Bytes
+	Before      units.Bytes // Total before a change, or 0
 }
 
 // Phrase returns the reservation of a partition and of the topic.
@@ -120,17 +120,17 @@ func (MayExceedReservation) Phrase(w Words) Phrase {
 
 // ReservedTerms is a service's formula for the storage that it reserves for a partition.
 type ReservedTerms struct {
-	Fixed          calc.Bytes // for a compacted topic; the other fields are then 0
-	Limit, Segment calc.Bytes
-	Index          calc.Bytes // one file, of which each of Segments has two
+	Fixed          units.Bytes // for a compacted topic; the other fields are then 0
+	Limit, Segment units.Bytes
+	Index          units.Bytes // one file, of which each of Segments has two
 	Segments       int64
 }
 
 // Indexes returns the size of all index files.
-func (r ReservedTerms) Indexes() calc.Bytes { return 2 * r.Index * calc.Bytes(r.Segments) }
+func (r ReservedTerms) Indexes() units.Bytes { return 2 * r.Index * units.Bytes(r.Segments) }
 
 // Total returns the sum of the terms.
-func (r ReservedTerms) Total() calc.Bytes { return r.Fixed + r.Limit + r.Segment + r.Indexes() }
+func (r ReservedTerms) Total() units.Bytes { return r.Fixed + r.Limit + r.Segment + r.Indexes() }
 
 // Phrase returns the formula with its figures.
 func (r ReservedTerms) Phrase(w Words) Phrase {

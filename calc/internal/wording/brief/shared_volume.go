@@ -1,15 +1,15 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // SharedVolume is the guess that some empty log directories are on one volume.
 type SharedVolume struct {
 	Paths []string
-	Size  calc.Bytes
+	Size  units.Bytes
 }
 
 // Phrase returns words such as "/data/a and /data/b are empty, so a scan cannot tell one volume from several".

@@ -1,9 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts of an answer of "size". A size or a throughput is a string here, because the solver rounds it so that
@@ -26,9 +26,9 @@ const (
 // Solved is the value that fits.
 type Solved struct {
 	Sought Sought
-	Value  string      // a size, a throughput, or a size limit as key=value
-	Count  int         // of brokers
-	Time   calc.Millis // of retention; it may be unlimited
+	Value  string       // a size, a throughput, or a size limit as key=value
+	Count  int          // of brokers
+	Time   units.Millis // of retention; it may be unlimited
 
 	About    bool   // it depends on Kafka's random placement
 	Chosen   string // the name of the one topic that the question is about
@@ -68,7 +68,7 @@ func (s Solved) Phrase(w Words) (p Phrase) {
 		p = w.Say("the disks allow %s", value)
 	case s.Sought == Throughput:
 		p = w.Say("the disks allow up to %s", value)
-	case s.Time == calc.Unlimited:
+	case s.Time == units.Unlimited:
 		p = w.Say("the disks allow any retention time")
 	case s.Sought == LocalRetention:
 		p = w.Say("the disks allow %s of local retention", s.Time)
@@ -106,7 +106,7 @@ func (r StorageToOrder) Phrase(w Words) Phrase {
 // Stores is the solution for a service that has no disk or storage to order.
 type Stores struct {
 	Service            string
-	Data, WithReplicas calc.Bytes
+	Data, WithReplicas units.Bytes
 }
 
 // Phrase returns words such as "Confluent Cloud stores 3.03 TB, or 9.1 TB with replicas".
@@ -162,7 +162,7 @@ func (NoSafeSizeLimit) Phrase(w Words) Phrase {
 // InLogDirs is the division of a broker's disk.
 type InLogDirs struct {
 	Count int
-	Size  calc.Bytes
+	Size  units.Bytes
 }
 
 // Phrase returns words such as "in 2 log directories of 4 TB".
@@ -172,7 +172,7 @@ func (d InLogDirs) Phrase(w Words) Phrase {
 
 // Keeps is the time for which a solved size limit keeps records.
 type Keeps struct {
-	Time  calc.Millis
+	Time  units.Millis
 	Topic string // the one that keeps the least, if there are several
 	// IsInLoss reports that the sentence about the lost records has this time too.
 	IsInLoss bool
@@ -223,11 +223,11 @@ func (rate BeforeCompression) Phrase(w Words) Phrase {
 }
 
 // FullWithoutIt is when a disk is full if the solved setting is not made.
-type FullWithoutIt calc.Millis
+type FullWithoutIt units.Millis
 
 // Phrase returns the clause.
 func (at FullWithoutIt) Phrase(w Words) Phrase {
-	return w.Say("without this setting, a disk is %s", FullAt{At: calc.Millis(at)})
+	return w.Say("without this setting, a disk is %s", FullAt{At: units.Millis(at)})
 }
 
 // IfDefaultRetention is the condition of a throughput that was inferred from an assumed retention.
@@ -247,7 +247,7 @@ func (g IfNoGrowth) Phrase(w Words) Phrase {
 }
 
 // OnlyUntil is the horizon of a solution for topics that keep growing.
-type OnlyUntil calc.Millis
+type OnlyUntil units.Millis
 
 // Phrase returns the condition.
 func (t OnlyUntil) Phrase(w Words) Phrase { return w.Say("%s only", ForNext(t)) }
@@ -277,9 +277,9 @@ func (d DeletesRecordsOf) Phrase(w Words) Phrase {
 
 // StoredToday is the measured data of topics that are planned with a lower retention.
 type StoredToday struct {
-	Bytes     calc.Bytes // with all replicas
-	PerBroker calc.Bytes // on average; 0 if the number of brokers is open
-	Exceeds   bool       // the disks of the answer cannot hold it
+	Bytes     units.Bytes // with all replicas
+	PerBroker units.Bytes // on average; 0 if the number of brokers is open
+	Exceeds   bool        // the disks of the answer cannot hold it
 }
 
 // Phrase says what the disks must hold until the lower retention applies.

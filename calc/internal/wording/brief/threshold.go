@@ -4,25 +4,25 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file words a lower size limit that no partition is known to reach. Any other is worded as [DeletesRecords].
 
 // Threshold is the size from which a partition loses records.
 type Threshold struct {
-	Limit  calc.Bytes
-	Within calc.Millis // today's retention time if the new one is longer, and otherwise 0
-	Topic  string      // in words, such as "topic orders"
+	Limit  units.Bytes
+	Within units.Millis // today's retention time if the new one is longer, and otherwise 0
+	Topic  string       // in words, such as "topic orders"
 	// NamesTopic reports that other topics get no such limit.
 	NamesTopic bool
 
 	Basis SizeBasis
 	// Today is what was measured, Largest what the throughput leads to, and Grown that with a year of disk.growth. Each may be 0.
-	Today, Largest, Grown calc.Bytes
-	AssumedRetention      calc.Millis // 0 if the input has today's
+	Today, Largest, Grown units.Bytes
+	AssumedRetention      units.Millis // 0 if the input has today's
 	MayBeFillingUp        bool
 	IsTiered              bool // Today is only the local part, and the other sizes include the remote segments
 	FollowsLosses         bool // other topics are said to lose records
@@ -49,7 +49,7 @@ const (
 func (t Threshold) HasFigure() bool { return t.Basis != SomeUnlisted && t.Basis != RetentionUnknown }
 
 // Needs returns the size that the limit must exceed.
-func (t Threshold) Needs() calc.Bytes { return max(t.Largest, t.Grown) }
+func (t Threshold) Needs() units.Bytes { return max(t.Largest, t.Grown) }
 
 // And returns the threshold of the topic that is closer to its limit, with the assumptions of both. A topic without a figure may be closest.
 func (t Threshold) And(other Threshold) Threshold {

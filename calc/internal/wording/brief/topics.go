@@ -1,8 +1,8 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what an answer says about single topics.
@@ -27,12 +27,12 @@ func (k KeysInAll) Phrase(w Words) Phrase {
 }
 
 // NormalAge is the age of a record that the settings explain.
-type NormalAge calc.Millis
+type NormalAge units.Millis
 
 // Phrase returns words such as "6-day-old records are normal".
 func (age NormalAge) Phrase(w Words) Phrase {
-	if days := calc.Millis(age) / calc.Day; calc.Millis(age)%calc.Day == 0 {
+	if days := units.Millis(age) / units.Day; units.Millis(age)%units.Day == 0 {
 		return w.Say("%d-day-old records are normal", int64(days))
 	}
-	return w.Say("records aged %s are normal", calc.Millis(age))
+	return w.Say("records aged %s are normal", units.Millis(age))
 }

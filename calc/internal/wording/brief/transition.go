@@ -1,9 +1,9 @@
 package brief
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the parts about the time between a change and its new steady state.
@@ -13,13 +13,13 @@ type Transition struct {
 	*usage.Transition
 	Settles bool // otherwise the usage still grows at the end of the simulation
 	// GrownPeak is the peak of a load that ends with disk.growth, or 0.
-	GrownPeak   calc.Bytes
-	GrownPeakAt calc.Millis
+	GrownPeak   units.Bytes
+	GrownPeakAt units.Millis
 }
 
 // OldRecordsStay is the cause of a usage that is higher on the way than where it settles.
 type OldRecordsStay struct {
-	HighestAt calc.Millis
+	HighestAt units.Millis
 	Uploaded  bool // the change turns on tiered storage
 }
 
@@ -37,9 +37,9 @@ func (o OldRecordsStay) Phrase(w Words) Phrase {
 // EnoughLater is the disk of a broker that is enough once today's records have left it.
 type EnoughLater struct {
 	Disk     string
-	After    calc.Millis // 0 if it is not known
-	Uploaded bool        // as in [OldRecordsStay]
-	OfLoad   bool        // the records are those of a load that ends
+	After    units.Millis // 0 if it is not known
+	Uploaded bool         // as in [OldRecordsStay]
+	OfLoad   bool         // the records are those of a load that ends
 }
 
 // Phrase returns the sentence.
@@ -70,8 +70,8 @@ func (n BrokersAfterUploads) Phrase(w Words) Phrase {
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
 	Limit   Limit
-	Time    calc.Millis // 0 if it is not known
-	Highest Amount      // empty unless today's data moves to other disks, and the headline has the settled level
+	Time    units.Millis // 0 if it is not known
+	Highest Amount       // empty unless today's data moves to other disks, and the headline has the settled level
 }
 
 // Phrase returns words such as "the usage stays above 80 % for 2 days".

@@ -7,12 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Names are topics or pools. A headline names as many as it has room for.
@@ -53,7 +54,7 @@ func (Deletes) NamesTopics() {}
 // KeepOwnValue names the topics that a changed default does not reach.
 type KeepOwnValue struct {
 	Topics  Names
-	Setting calc.Pair
+	Setting core.Pair
 }
 
 // Phrase returns words such as "orders keeps its own retention.ms".
@@ -161,7 +162,7 @@ func (n MoreTopics) Phrase(w brief.Words) brief.Phrase {
 
 // Total is the sum of the size limits and simulated peaks.
 type Total struct {
-	Before, After calc.Bytes
+	Before, After units.Bytes
 	Simulated     bool // some figure is a peak
 	OfOthers      bool // it leaves out topics that have a figure on one side only
 }
@@ -179,11 +180,11 @@ func (t Total) Phrase(w brief.Words) brief.Phrase {
 }
 
 // ExceedsIncrease is the value of --max-increase that a change exceeds.
-type ExceedsIncrease calc.Bytes
+type ExceedsIncrease units.Bytes
 
 // Phrase returns words such as "this exceeds the allowed increase of 500 GiB".
 func (e ExceedsIncrease) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("this exceeds the allowed increase of %s", calc.Bytes(e))
+	return w.Say("this exceeds the allowed increase of %s", units.Bytes(e))
 }
 
 // Brokers is a change of the brokers. Key is one of brokers, disk, volumes, racks, disk.total and disk.dir.
@@ -194,7 +195,7 @@ type Brokers struct {
 
 // Phrase returns words such as "the number of brokers goes from 3 to 6".
 func (b Brokers) Phrase(w brief.Words) brief.Phrase {
-	size := func(n int64) string { return format.UnitsOf(calc.Bytes(n), format.Binary).Size(calc.Bytes(n)) }
+	size := func(n int64) string { return format.UnitsOf(units.Bytes(n), format.Binary).Size(units.Bytes(n)) }
 	switch b.Key {
 	case "disk":
 		return w.Say("the disk per broker goes from %s to %s", size(b.Before), size(b.After))
@@ -344,7 +345,7 @@ func (c DataCost) Phrase(w brief.Words) brief.Phrase {
 func Share(a brief.Amount) string { return format.Share(a.Bytes, a.Size) }
 
 // Signed returns a difference of sizes with its sign.
-func Signed(u format.Units, b calc.Bytes) string {
+func Signed(u format.Units, b units.Bytes) string {
 	if b > 0 {
 		return "+" + u.Size(b)
 	}

@@ -3,12 +3,13 @@ package explain
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says how long records stay.
@@ -18,7 +19,7 @@ type Stay struct {
 	limit.Ages
 	Quiet measured.PerDay // the throughput of a partition below which a segment rolls by time
 	Disk  PerRate
-	Total calc.Millis // retention.ms of a tiered topic; negative if it is unlimited
+	Total units.Millis // retention.ms of a tiered topic; negative if it is unlimited
 }
 
 // Phrase returns words such as "records stay for at least 1 d, and for up to 8 d on a quiet partition".
@@ -98,7 +99,7 @@ func (s Stay) Explain(w brief.Words) Explanation {
 }
 
 // emptied corrects the belief that the active segment is never deleted.
-func emptied(w brief.Words, retention calc.Millis) brief.Phrase {
+func emptied(w brief.Words, retention units.Millis) brief.Phrase {
 	return w.Say("after %s without a write, the active segment is deleted too", retention)
 }
 
@@ -110,24 +111,24 @@ func checkKey(compacted bool) string {
 }
 
 // StayRemote is how long the records of a tiered topic stay readable.
-type StayRemote calc.Millis
+type StayRemote units.Millis
 
 // Phrase returns words such as "remote storage keeps records for up to 8 d".
 func (s StayRemote) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("remote storage keeps records for up to %s on a quiet partition, because it too deletes whole segments", about(calc.Millis(s)))
+	return w.Say("remote storage keeps records for up to %s on a quiet partition, because it too deletes whole segments", about(units.Millis(s)))
 }
 
 // StayEffect is the effect of a fix on the age of records.
-type StayEffect calc.Millis
+type StayEffect units.Millis
 
 // Phrase returns words such as "records stay for up to 1 d 2 h".
 func (s StayEffect) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("records stay for up to %s", about(calc.Millis(s)))
+	return w.Say("records stay for up to %s", about(units.Millis(s)))
 }
 
 // CompactedStay is the highest age of a record in a compacted log after a fix, if every key is unique.
 type CompactedStay struct {
-	Age        calc.Millis
+	Age        units.Millis
 	StillRises bool // as in [Outlives]
 }
 
@@ -176,9 +177,9 @@ func (d Delay) explain(w brief.Words) []brief.Part {
 
 // OldRecord is an observed age above the retention time that the settings explain.
 type OldRecord struct {
-	Age, Most calc.Millis // Most is 0 if there is no maximum
+	Age, Most units.Millis // Most is 0 if there is no maximum
 	Delay     Delay
-	Retention calc.Millis
+	Retention units.Millis
 	Written   bool // its throughput is known, so the partition is not idle
 	Busy      bool // Retention is so short that a pause between two writes can empty the partition
 }
@@ -218,17 +219,17 @@ func (o OldRecord) Explain(w brief.Words) Explanation {
 }
 
 // StayAtMost returns the row of a table for a bound of the record age, which it rounds up.
-func StayAtMost(bound calc.Millis) []string {
-	unit := calc.Minute
-	if bound < 10*calc.Minute {
-		unit = calc.Second
+func StayAtMost(bound units.Millis) []string {
+	unit := units.Minute
+	if bound < 10*units.Minute {
+		unit = units.Second
 	}
 	return []string{"Records stay", format.ExactDuration((bound + unit - 1) / unit * unit), "at most"}
 }
 
 // YoungRecord is the age of an oldest record that has not expired.
 type YoungRecord struct {
-	Age, Retention calc.Millis
+	Age, Retention units.Millis
 	Topic          string          // as a word of a shell command, or ""
 	Limited        measured.PerDay // the throughput of a partition at which retention.bytes keeps only Age; 0 without a limit
 }
@@ -252,8 +253,8 @@ func (y YoungRecord) Explain(w brief.Words) Explanation {
 
 // Overrides is the age of an oldest record that has not expired, although it is above a retention time of the brokers.
 type Overrides struct {
-	Age, Retention calc.Millis
-	Overridden     calc.Pair
+	Age, Retention units.Millis
+	Overridden     core.Pair
 }
 
 // Phrase returns words such as "5-day-old records are normal: the retention of 7 d overrides log.retention.hours=24".
@@ -271,7 +272,7 @@ func (o Overrides) Explain(w brief.Words) Explanation {
 
 // Outlives is a simulated age that is far above the retention time.
 type Outlives struct {
-	Age, Retention   calc.Millis
+	Age, Retention   units.Millis
 	Delay            Delay
 	Local, Compacted bool // Local is for the brokers' copy of a tiered topic
 	ByService        bool // the delay is the cleanup of a managed service, and no setting
@@ -332,8 +333,8 @@ func (o Outlives) Describe(w brief.Words) Description {
 
 // DeletedEarly is a simulated age that a size limit keeps far below the retention time.
 type DeletedEarly struct {
-	From, To, Retention calc.Millis // From is 0 if it is unknown
-	Replica, Topic      calc.Bytes  // what Retention needs
+	From, To, Retention units.Millis // From is 0 if it is unknown
+	Replica, Topic      units.Bytes  // what Retention needs
 }
 
 // Phrase returns words such as "records stay for only 11 min to 26 min, not 7 d: retention.bytes deletes them first".
@@ -359,10 +360,10 @@ func (d DeletedEarly) Describe(w brief.Words) Description {
 
 // NotForever is a size limit beside an unlimited retention time.
 type NotForever struct {
-	Limit    calc.Bytes
-	Kept     calc.Millis // 0 if it is unknown
-	Finite   bool        // retention.ms is not -1, but longer than any cluster runs
-	IsSolved bool        // the headline names the limit
+	Limit    units.Bytes
+	Kept     units.Millis // 0 if it is unknown
+	Finite   bool         // retention.ms is not -1, but longer than any cluster runs
+	IsSolved bool         // the headline names the limit
 }
 
 // Phrase says which setting wins.
@@ -388,7 +389,7 @@ func (NotForever) Describe(w brief.Words) Description {
 
 // KeysExpire is the retention time of a topic with cleanup.policy=compact,delete.
 type KeysExpire struct {
-	Retention calc.Millis
+	Retention units.Millis
 	Rare      bool // keys are written less often than that; otherwise Retention is a default
 }
 
@@ -408,7 +409,7 @@ func (KeysExpire) Describe(w brief.Words) Description {
 
 // OldTimestamps are timestamps in the past, which shorten the retention time.
 type OldTimestamps struct {
-	Behind, Retention calc.Millis
+	Behind, Retention units.Millis
 	Fixed             bool // all records have the same timestamp
 }
 
@@ -442,7 +443,7 @@ func (o OldTimestamps) Describe(w brief.Words) Description {
 
 // FutureTimestamps are timestamps in the future, which lengthen the retention time.
 type FutureTimestamps struct {
-	Ahead, Least, Retention calc.Millis
+	Ahead, Least, Retention units.Millis
 	Limited                 bool // a size limit applies too
 }
 
@@ -509,10 +510,10 @@ func (f FirstLimit) Phrase(w brief.Words) brief.Phrase {
 
 // TieredInVain is tiered storage whose local retention is that of the whole log.
 type TieredInVain struct {
-	Retention calc.Millis // negative if it is unlimited
-	Limit     calc.Bytes  // negative if there is none
-	Set       bool        // local.retention.* is set, but no lower
-	Disk      *PerRate    // nil if the throughput is known
+	Retention units.Millis // negative if it is unlimited
+	Limit     units.Bytes  // negative if there is none
+	Set       bool         // local.retention.* is set, but no lower
+	Disk      *PerRate     // nil if the throughput is known
 }
 
 // Phrase returns words such as "tiered storage frees no disk space: without local.retention.ms, the brokers keep all 30 d".

@@ -1,13 +1,13 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what a change of settings does.
@@ -30,7 +30,7 @@ const (
 // SizeChange is a size before and after a change.
 type SizeChange struct {
 	Figure   Figure
-	From, To calc.Bytes
+	From, To units.Bytes
 	Lost     usage.Failure // the case that To is for
 	// AsPeaks is for a measured topic, whose size today is neither of the two.
 	AsPeaks bool
@@ -86,7 +86,7 @@ func (c SizeChange) Phrase(w brief.Words) brief.Phrase {
 }
 
 // AgeChange is the highest age of a record before and after a change.
-type AgeChange struct{ From, To calc.Millis }
+type AgeChange struct{ From, To units.Millis }
 
 // Phrase returns words such as "records stay for up to 1 h 15 min instead of 7 d 1 h".
 func (c AgeChange) Phrase(w brief.Words) brief.Phrase {
@@ -104,7 +104,7 @@ func (r Ratio) Phrase(w brief.Words) brief.Phrase {
 	case r > 1005:
 		return w.Say("grows by %s", format.Percent(int64(r)-1000))
 	case r < 995:
-		return w.Say("shrinks by %s", format.Share(calc.Bytes(1000-max(r, 1)), 1000))
+		return w.Say("shrinks by %s", format.Share(units.Bytes(1000-max(r, 1)), 1000))
 	}
 	return w.Say("keeps its size")
 }
@@ -136,27 +136,27 @@ func (s StopsGrowing) Phrase(w brief.Words) brief.Phrase {
 }
 
 // AfterTime is the condition that both sides of a comparison are still growing.
-type AfterTime calc.Millis
+type AfterTime units.Millis
 
 // Phrase returns the condition.
 func (t AfterTime) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("after %s of growth", brief.Horizon(about(calc.Millis(t))))
+	return w.Say("after %s of growth", brief.Horizon(about(units.Millis(t))))
 }
 
 // DeletesAnyOlder is [DeletesOlder] for data whose age nobody knows.
-type DeletesAnyOlder calc.Millis
+type DeletesAnyOlder units.Millis
 
 // Phrase returns the alert.
 func (d DeletesAnyOlder) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the change deletes records if any are older than %s", calc.Millis(d))
+	return w.Say("the change deletes records if any are older than %s", units.Millis(d))
 }
 
 // DeletesOlder is a change that shortens the retention time.
-type DeletesOlder calc.Millis
+type DeletesOlder units.Millis
 
 // Phrase returns words such as "the change deletes records older than 1 d".
 func (d DeletesOlder) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the change deletes records older than %s", calc.Millis(d))
+	return w.Say("the change deletes records older than %s", units.Millis(d))
 }
 
 // NoneIsOldEnough is a loss by a shorter retention time that no record has reached yet.
@@ -193,8 +193,8 @@ const (
 
 // Bounds are the figures of a topic that need no throughput. A figure that does not apply is 0.
 type Bounds struct {
-	Limit, PerRate, Segments calc.Bytes
-	Least, Most              calc.Millis
+	Limit, PerRate, Segments units.Bytes
+	Least, Most              units.Millis
 	Compacted                bool // so that none of them holds
 }
 
@@ -208,7 +208,7 @@ func BoundsTable(w brief.Words, before, after Bounds) (rows [][]string) {
 			rows = append(rows, []string{label, from, "→", to})
 		}
 	}
-	size := func(b calc.Bytes) string {
+	size := func(b units.Bytes) string {
 		if b == 0 {
 			return "unlimited" //text:yes
 		}
@@ -249,9 +249,9 @@ var TryOnMeasured = CompareWith("KEY=VALUE", "to try a fix on the measured topic
 
 // Simulated are the figures of a topic with a throughput. A figure that does not apply is 0.
 type Simulated struct {
-	Replica, Topic, Record calc.Bytes
+	Replica, Topic, Record units.Bytes
 	Remote                 usage.RemoteSize
-	Age                    calc.Millis
+	Age                    units.Millis
 	Segments               int64
 }
 

@@ -1,15 +1,15 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // KeysOfCluster is the worst case of compacted topics without a throughput.
 type KeysOfCluster struct {
-	Peak calc.Bytes      // of all replicas
+	Peak units.Bytes     // of all replicas
 	Rate measured.PerDay // per partition, up to which that holds
 }
 

@@ -1,21 +1,22 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says why a compacted topic keeps its records.
 
 // Roll is when the active segment of a compacted topic rolls.
 type Roll struct {
-	Bytes   calc.Bytes
-	Time    calc.Millis
+	Bytes   units.Bytes
+	Time    units.Millis
 	TimeKey string // segment.ms or max.compaction.lag.ms
 }
 
@@ -37,10 +38,10 @@ func addKeys(known bool) []brief.Step {
 // Uncompacted is a compacted topic of which only the settings are known.
 type Uncompacted struct {
 	Roll       Roll
-	DirtyRatio int64       // min.cleanable.dirty.ratio in billionths; 0 if max.compaction.lag.ms overrides it
-	MinLag     calc.Millis // min.compaction.lag.ms
-	Tombstones calc.Millis // delete.retention.ms if it was specified, and otherwise negative
-	KeysKnown  bool        // record.keys is set
+	DirtyRatio int64        // min.cleanable.dirty.ratio in billionths; 0 if max.compaction.lag.ms overrides it
+	MinLag     units.Millis // min.compaction.lag.ms
+	Tombstones units.Millis // delete.retention.ms if it was specified, and otherwise negative
+	KeysKnown  bool         // record.keys is set
 }
 
 // Phrase returns why old values or tombstones are still there.
@@ -56,7 +57,7 @@ func (u Uncompacted) Phrase(w brief.Words) brief.Phrase {
 
 // waitsForRatio reports whether segments roll so soon that the dirty ratio is the larger delay.
 func (u Uncompacted) waitsForRatio() bool {
-	return u.Tombstones < 0 && u.Roll.Time <= calc.Hour && u.DirtyRatio >= calc.WholeRatio/10
+	return u.Tombstones < 0 && u.Roll.Time <= units.Hour && u.DirtyRatio >= sim.WholeRatio/10
 }
 
 func (u Uncompacted) percent() string { return textfmt.Decimal(u.DirtyRatio, 7) }
@@ -78,7 +79,7 @@ func (u Uncompacted) Explain(w brief.Words) Explanation {
 }
 
 // LastValue is the age of the oldest record of a compacted topic.
-type LastValue calc.Millis
+type LastValue units.Millis
 
 // Phrase returns words such as "a record of 30 d is expected: the last value of each key stays forever".
 func (l LastValue) Phrase(w brief.Words) brief.Phrase {
@@ -87,12 +88,12 @@ func (l LastValue) Phrase(w brief.Words) brief.Phrase {
 
 // CompactedSize is the measured size of a compacted topic.
 type CompactedSize struct {
-	Measured, Active calc.Bytes // Active is the most that the active segments can hold of Measured
-	Average          calc.Bytes // of a partition
-	Keys             *LiveKeys  // nil if they are unknown
+	Measured, Active units.Bytes // Active is the most that the active segments can hold of Measured
+	Average          units.Bytes // of a partition
+	Keys             *LiveKeys   // nil if they are unknown
 	Roll             Roll
-	MinLag           calc.Millis // min.compaction.lag.ms
-	KeysKnown        bool        // record.keys is set
+	MinLag           units.Millis // min.compaction.lag.ms
+	KeysKnown        bool         // record.keys is set
 }
 
 // Phrase returns words such as "the 13 GB may all be in active segments, which Kafka never compacts".
@@ -170,8 +171,8 @@ const TellsKeys = "the distinct keys per partition, for the size after compactio
 // LiveKeys is what the keys of one partition need.
 type LiveKeys struct {
 	Keys, Replicas int64
-	Live           calc.Bytes      // one record per key
-	Peak           calc.Bytes      // the worst case up to Rate, with dirty segments and the log cleaner's copies
+	Live           units.Bytes     // one record per key
+	Peak           units.Bytes     // the worst case up to Rate, with dirty segments and the log cleaner's copies
 	Rate           measured.PerDay // of the partition
 	SizeKnown      bool            // record.value is set
 }
@@ -184,7 +185,7 @@ func (k LiveKeys) Phrase(w brief.Words) brief.Phrase {
 // Explain shows the arithmetic.
 func (k LiveKeys) Explain(w brief.Words) Explanation {
 	e := Explanation{Tells: "for the peak", Figures: [][]string{
-		{"Live keys", cell(w, k.Live), w.Say("%s of %s per partition", textfmt.Count(k.Keys, "record", "records"), k.Live/calc.Bytes(k.Keys)).String()},
+		{"Live keys", cell(w, k.Live), w.Say("%s of %s per partition", textfmt.Count(k.Keys, "record", "records"), k.Live/units.Bytes(k.Keys)).String()},
 		{"Worst case", cell(w, k.Peak), "with dirty segments and the log cleaner's copies"},
 	}}
 	if k.Replicas > 1 {

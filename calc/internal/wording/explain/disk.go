@@ -1,12 +1,12 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the break-even points of a disk.
@@ -39,7 +39,7 @@ const LimitsLabel = "Size limits"
 type Overrun struct {
 	AtLimits   brief.Usage
 	Holds      // nobody has asked for a throughput, so it is a detail
-	Window     calc.Millis
+	Window     units.Millis
 	Partitions int64 // that fill the disk at their limit, if one was assumed; otherwise 0
 }
 
@@ -112,7 +112,7 @@ func (c IfSettled) Phrase(w brief.Words) brief.Phrase {
 // FillsIfYoung is a disk that holds a measured topic only if the topic has some age.
 type FillsIfYoung struct {
 	Topic   string // in words
-	Younger calc.Millis
+	Younger units.Millis
 }
 
 // Phrase returns words such as "a disk can fill up if the topic is younger than 15 h".

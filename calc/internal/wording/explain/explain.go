@@ -3,10 +3,10 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Explainer is an answer that has more to say than its headline.
@@ -31,7 +31,7 @@ type Explanation struct {
 // TellsUsage is what a throughput adds to an answer that says nothing else about it.
 const TellsUsage = "for the disk usage"
 
-func about(t calc.Millis) calc.Millis { return format.Nearest(t) }
+func about(t units.Millis) units.Millis { return format.Nearest(t) }
 
 // rate is a throughput in the units of the answer.
 type rate measured.PerDay
@@ -74,4 +74,4 @@ func (d DependsOn) Abridged() brief.Part {
 }
 
 // Age writes the age of a record for a table, rounded as in a sentence.
-func Age(t calc.Millis) string { return format.Duration(about(t)) }
+func Age(t units.Millis) string { return format.Duration(about(t)) }

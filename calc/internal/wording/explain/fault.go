@@ -1,10 +1,10 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Fault is the fact of a finding that has an ID. Its phrase is one short statement.
@@ -69,7 +69,7 @@ func replicas(n int64) string { return textfmt.Count(n, "replica", "replicas") }
 
 // PartitionSize is a size of the simulated partition.
 type PartitionSize struct {
-	Bytes  calc.Bytes
+	Bytes  units.Bytes
 	Skewed bool
 }
 
@@ -82,8 +82,8 @@ func (p PartitionSize) Phrase(w brief.Words) brief.Phrase {
 }
 
 // setting is the value of a setting, in the units in which it was most likely written.
-type setting calc.Bytes
+type setting units.Bytes
 
 func (s setting) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("%s", format.Sizes{Units: w.Units, HasDisk: true}.Setting(calc.Bytes(s)))
+	return w.Say("%s", format.Sizes{Units: w.Units, HasDisk: true}.Setting(units.Bytes(s)))
 }

@@ -1,9 +1,9 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the findings about a simulated log cleaner.
@@ -25,8 +25,8 @@ func (f KeysMissing) Describe(w brief.Words) Description {
 
 // LongActive is an active segment that stays active for long, or is most of the log.
 type LongActive struct {
-	Time             calc.Millis
-	Bytes, Live      calc.Bytes // Live is 0 unless it is much smaller
+	Time             units.Millis
+	Bytes, Live      units.Bytes // Live is 0 unless it is much smaller
 	RollKey          string
 	NeverRolls, Idle bool
 }
@@ -50,7 +50,7 @@ func (f LongActive) Describe(w brief.Words) Description {
 }
 
 // OldTombstones is tombstones that outlive delete.retention.ms.
-type OldTombstones struct{ Age, Retention, MinLag, Pause calc.Millis }
+type OldTombstones struct{ Age, Retention, MinLag, Pause units.Millis }
 
 // Phrase implements [brief.Part].
 func (f OldTombstones) Phrase(w brief.Words) brief.Phrase {

@@ -1,12 +1,12 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the findings about the disk, unlimited growth and the horizon.
@@ -14,7 +14,7 @@ import (
 // SizedDisk is the fullest disk as the subject of a sentence.
 type SizedDisk struct {
 	Disk brief.Fullest
-	Size calc.Bytes
+	Size units.Bytes
 }
 
 // Phrase implements [brief.Part].
@@ -33,13 +33,13 @@ const offline brief.Text = "Kafka takes a full log directory offline, and a brok
 // DiskFull is a disk that fills up within the simulation.
 type DiskFull struct {
 	Disk          SizedDisk
-	At            calc.Millis
-	FirstDeletion calc.Millis // 0 unless it comes too late
-	Peak          calc.Bytes  // 0 if the log keeps growing
+	At            units.Millis
+	FirstDeletion units.Millis // 0 unless it comes too late
+	Peak          units.Bytes  // 0 if the log keeps growing
 	Replicas      int64
 	Causes        []brief.Part
 	KeysAssumed   bool
-	Reserve       calc.Bytes
+	Reserve       units.Bytes
 }
 
 // Phrase implements [brief.Part].
@@ -60,10 +60,10 @@ func (f DiskFull) Describe(w brief.Words) Description {
 // DiskTight is a disk above max.disk.usage.
 type DiskTight struct {
 	Disk    SizedDisk
-	Peak    calc.Bytes
+	Peak    units.Bytes
 	Limit   brief.Limit
 	Lost    bool // after a failure
-	Reserve calc.Bytes
+	Reserve units.Bytes
 	Reached usage.Ceiling // the threshold of a service, if the peak reaches it
 }
 
@@ -91,7 +91,7 @@ func (f DiskTight) Describe(w brief.Words) Description {
 // DiskFullLater is a disk that fills up after the horizon.
 type DiskFullLater struct {
 	Disk      SizedDisk
-	At, Until calc.Millis // At is 0 if the time is not known
+	At, Until units.Millis // At is 0 if the time is not known
 	Estimated bool
 }
 
@@ -138,8 +138,8 @@ func (f LimitPerPartition) Describe(w brief.Words) Description {
 
 // ShortHorizon is a simulation that ends before the steady state. A size that is unknown or does not rise is 0.
 type ShortHorizon struct {
-	Until         calc.Millis
-	Local, Remote calc.Bytes    // the later peaks
+	Until         units.Millis
+	Local, Remote units.Bytes   // the later peaks
 	Retained      PartitionSize // an estimate, if no later peak is known
 }
 
@@ -160,7 +160,7 @@ func (f ShortHorizon) Describe(w brief.Words) Description {
 // DailyGrowth is what a log adds from which nothing is deleted.
 type DailyGrowth struct {
 	PerDay   PartitionSize
-	TenYears calc.Bytes // on a broker, if that is little; otherwise 0
+	TenYears units.Bytes // on a broker, if that is little; otherwise 0
 }
 
 // Phrase implements [brief.Part].
@@ -227,7 +227,7 @@ func (f EndlessGrowth) Describe(w brief.Words) Description {
 }
 
 // RemoteGrowth is what remote storage adds per partition and day, without a limit.
-type RemoteGrowth calc.Bytes
+type RemoteGrowth units.Bytes
 
 // Phrase implements [brief.Part].
 func (f RemoteGrowth) Phrase(w brief.Words) brief.Phrase {
@@ -236,7 +236,7 @@ func (f RemoteGrowth) Phrase(w brief.Words) brief.Phrase {
 
 // Describe implements [Fault].
 func (f RemoteGrowth) Describe(w brief.Words) Description {
-	return describe("Remote storage never stops growing", "retention.ms", RuleDeletable, w.Say("remote storage grows by %s per partition per day", calc.Bytes(f)))
+	return describe("Remote storage never stops growing", "retention.ms", RuleDeletable, w.Say("remote storage grows by %s per partition per day", units.Bytes(f)))
 }
 
 // OnlyTheDefault qualifies a proposed retention time of 7 d.

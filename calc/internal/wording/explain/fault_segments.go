@@ -3,18 +3,18 @@ package explain
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the findings about size limits, segments and their files.
 
 // SegmentAboveLimit is a segment that is larger than the size limit.
 type SegmentAboveLimit struct {
-	Log, Limit, Segment calc.Bytes
+	Log, Limit, Segment units.Bytes
 	LimitKey, RollKey   string
 }
 
@@ -33,7 +33,7 @@ func (f SegmentAboveLimit) Describe(w brief.Words) Description {
 
 // AboveLimit is a peak above the size limit that deletes.
 type AboveLimit struct {
-	Excess, Limit calc.Bytes
+	Excess, Limit units.Bytes
 	Key           string
 	Far           bool
 	Cause         MainCause
@@ -58,8 +58,8 @@ func (f AboveLimit) Describe(w brief.Words) Description {
 
 // CheckVolume is a large share of a log that is written between two retention checks.
 type CheckVolume struct {
-	Between, Log calc.Bytes
-	Interval     calc.Millis
+	Between, Log units.Bytes
+	Interval     units.Millis
 }
 
 // Phrase implements [brief.Part].
@@ -90,8 +90,8 @@ func (f Rejected) Describe(w brief.Words) Description {
 // IndexFull is segments that roll because an index is full.
 type IndexFull struct {
 	Early, Rolls int64
-	Index, Limit calc.Bytes // segment.index.bytes and segment.bytes
-	Average      calc.Bytes // the size of a segment, if all roll early; otherwise 0
+	Index, Limit units.Bytes // segment.index.bytes and segment.bytes
+	Average      units.Bytes // the size of a segment, if all roll early; otherwise 0
 }
 
 // Phrase implements [brief.Part].
@@ -123,8 +123,8 @@ func rolledBy(w brief.Words, key string) brief.Part {
 // TooManyMaps is a broker with more index files than Linux maps by default.
 type TooManyMaps struct {
 	Replicas, Maps int64
-	RollKey        string      // may be ""
-	GrowsAfter     calc.Millis // the simulated time, if the log is still growing at its end; otherwise 0
+	RollKey        string       // may be ""
+	GrowsAfter     units.Millis // the simulated time, if the log is still growing at its end; otherwise 0
 }
 
 // Phrase implements [brief.Part].
@@ -160,7 +160,7 @@ func (f ManySegments) Describe(w brief.Words) Description {
 
 // Preallocated is a partition whose apparent size is mostly unwritten.
 type Preallocated struct {
-	Apparent, Written, Segment, Index calc.Bytes
+	Apparent, Written, Segment, Index units.Bytes
 	Key                               string // preallocate or segment.index.bytes
 	Replicas                          int64  // on one broker
 	Sparse                            bool
@@ -183,11 +183,11 @@ func (f Preallocated) Describe(w brief.Words) Description {
 }
 
 // PreallocatedIndexes is the length of each index file of an active segment.
-type PreallocatedIndexes calc.Bytes
+type PreallocatedIndexes units.Bytes
 
 // Phrase implements [brief.Part].
 func (p PreallocatedIndexes) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("each active segment has two preallocated index files of %s (segment.index.bytes)", setting(calc.Bytes(p)))
+	return w.Say("each active segment has two preallocated index files of %s (segment.index.bytes)", setting(units.Bytes(p)))
 }
 
 // Expands is a compression.ratio above 1, as it was written.

@@ -1,10 +1,10 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file answers for a broker's log, and for listings that give no forecast.
@@ -15,11 +15,11 @@ type Deleted struct {
 	Local    bool   // only the brokers' copy was deleted
 	BySize   bool
 	Segments int
-	Bytes    calc.Bytes // 0 if the log does not show it
-	Of       string     // the partition, or the topic if there are several
-	Others   int        // topics
+	Bytes    units.Bytes // 0 if the log does not show it
+	Of       string      // the partition, or the topic if there are several
+	Others   int         // topics
 	// Behind is how old the timestamps of a segment were when it was written, if that is above the retention time.
-	Behind calc.Millis
+	Behind units.Millis
 }
 
 // Phrase returns words such as "retention.bytes=1GiB deleted a segment of orders-2".
@@ -68,7 +68,7 @@ func (d Deleted) Explain(w brief.Words) (e Explanation) {
 // Diagnosis is the first finding of a listing.
 type Diagnosis struct {
 	Title  string
-	Oldest calc.Millis // the age of the topic's oldest record, if the finding is about that
+	Oldest units.Millis // the age of the topic's oldest record, if the finding is about that
 }
 
 // Phrase returns words such as "retention does not delete expired segments of topic events: the oldest record is 24 d old".
@@ -90,7 +90,7 @@ func (d Diagnosis) Abridged() brief.Part {
 // Largest is the largest topic of a listing.
 type Largest struct {
 	Topic        string
-	Bytes, Total calc.Bytes
+	Bytes, Total units.Bytes
 	Dirs         int
 	Path         string // of the log directory, if there is only one; "" for the shortest words
 }

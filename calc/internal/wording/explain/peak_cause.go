@@ -1,9 +1,9 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file names the largest part of a peak, and what scheduled changes free.
@@ -44,11 +44,11 @@ func (p MainCause) Phrase(w brief.Words) brief.Phrase {
 }
 
 // MostlyOthers is the share of other topics in a peak.
-type MostlyOthers calc.Bytes
+type MostlyOthers units.Bytes
 
 // Phrase implements [brief.Part].
 func (p MostlyOthers) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("most of the peak, %s, belongs to other topics", calc.Bytes(p))
+	return w.Say("most of the peak, %s, belongs to other topics", units.Bytes(p))
 }
 
 // MostlyPreallocated is the setting that preallocates most of a peak.
@@ -60,7 +60,7 @@ func (p MostlyPreallocated) Phrase(w brief.Words) brief.Phrase {
 }
 
 // CompactedPeak is the parts of a compacted partition at its peak.
-type CompactedPeak struct{ Clean, Dirty, Replaced calc.Bytes }
+type CompactedPeak struct{ Clean, Dirty, Replaced units.Bytes }
 
 // Phrase implements [brief.Part].
 func (p CompactedPeak) Phrase(w brief.Words) brief.Phrase {
@@ -75,9 +75,9 @@ func (p CompactedPeak) Phrase(w brief.Words) brief.Phrase {
 
 // AfterCompaction is what a compacted partition keeps. Tombstones is the age of the oldest one.
 type AfterCompaction struct {
-	Live       calc.Bytes
-	Tombstones calc.Millis
-	Retention  calc.Millis // delete.retention.ms
+	Live       units.Bytes
+	Tombstones units.Millis
+	Retention  units.Millis // delete.retention.ms
 }
 
 // Phrase implements [brief.Part].
@@ -89,18 +89,18 @@ func (a AfterCompaction) Phrase(w brief.Words) brief.Phrase {
 }
 
 // MostlyActive is the size of an active segment that is most of a compacted log.
-type MostlyActive calc.Bytes
+type MostlyActive units.Bytes
 
 // Phrase implements [brief.Part].
 func (m MostlyActive) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("the largest part is the active segment, with up to %s per partition", calc.Bytes(m))
+	return w.Say("the largest part is the active segment, with up to %s per partition", units.Bytes(m))
 }
 
 // Frees is the space that a scheduled change frees.
 type Frees struct {
 	outcome.Freed
 	Skewed        bool
-	Broker, Topic calc.Bytes // at most one of them is not 0
+	Broker, Topic units.Bytes // at most one of them is not 0
 }
 
 // Phrase implements [brief.Part].
@@ -117,7 +117,7 @@ func (p Frees) Phrase(w brief.Words) brief.Phrase {
 	switch {
 	case p.Bytes <= 0:
 		local = w.Say("%s frees no disk space immediately", change)
-	case p.Done == calc.Never:
+	case p.Done == units.Never:
 		local = w.Say("%s frees no disk space before the simulation ends", change)
 	default:
 		size := w.Join(" ", PartitionSize{p.Bytes, p.Skewed},

@@ -1,17 +1,17 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says how large a topic gets.
 
 // PerRate is the size of all replicas for each 1 MB/s. A size per throughput never stands without its whole segments.
 type PerRate struct {
-	Bytes, Segments calc.Bytes
+	Bytes, Segments units.Bytes
 	Endless         bool // nothing is deleted, and Bytes is added each day
 	Grows           bool // the throughput does, so Bytes is for each 1 MB/s that it reaches
 	Cleaned         bool // the log cleaner's copies come on top
@@ -47,7 +47,7 @@ func (p PerRate) Phrase(w brief.Words) brief.Phrase {
 type Unlimited struct {
 	PerRate
 	NoPolicy bool         // cleanup.policy is empty
-	Fills    calc.Millis  // the time in which 1 MB/s fills the disk; 0 without one
+	Fills    units.Millis // the time in which 1 MB/s fills the disk; 0 without one
 	Now      *brief.Usage // nil without a measured size and a disk
 }
 
@@ -78,12 +78,12 @@ func (u Unlimited) Explain(w brief.Words) Explanation {
 
 // Limits is what a size limit allows at any throughput.
 type Limits struct {
-	Key                    string     // retention.bytes or local.retention.bytes
-	Limit, Segment         calc.Bytes // the settings
-	Replica, Topic, Broker calc.Bytes // Broker is 0 without brokers
-	Window                 calc.Millis
-	PerRate                calc.Bytes // what 1 MB/s adds to the topic within Window
-	Cleaned                bool       // the log cleaner's copies come on top
+	Key                    string      // retention.bytes or local.retention.bytes
+	Limit, Segment         units.Bytes // the settings
+	Replica, Topic, Broker units.Bytes // Broker is 0 without brokers
+	Window                 units.Millis
+	PerRate                units.Bytes // what 1 MB/s adds to the topic within Window
+	Cleaned                bool        // the log cleaner's copies come on top
 }
 
 // Phrase returns words such as "the topic can reach 793 GiB, plus 6 min of writes: retention.bytes is per partition".
@@ -118,16 +118,16 @@ func (l Limits) Explain(w brief.Words) Explanation {
 }
 
 // LimitEffect is the effect of a fix on what a size limit allows.
-type LimitEffect calc.Bytes
+type LimitEffect units.Bytes
 
 // Phrase returns words such as "a partition can reach 305 MB".
 func (l LimitEffect) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("a partition can reach %s", calc.Bytes(l))
+	return w.Say("a partition can reach %s", units.Bytes(l))
 }
 
 // WithinLimits is a measured size above retention.bytes that the limit explains.
 type WithinLimits struct {
-	Measured     calc.Bytes
+	Measured     units.Bytes
 	PerPartition bool // Measured is the size of several replicas
 	Limits       Limits
 }
@@ -151,15 +151,15 @@ func (m WithinLimits) Explain(w brief.Words) Explanation {
 
 // AtAge is the peak of a measured topic whose oldest record has some age.
 type AtAge struct {
-	Age  calc.Millis
-	Peak calc.Bytes
+	Age  units.Millis
+	Peak units.Bytes
 }
 
 // Young is a measured size without an age, which may or may not be that of the steady state.
 type Young struct {
-	Retention    calc.Millis
+	Retention    units.Millis
 	Ages         []AtAge // ascending
-	Steady       calc.Bytes
+	Steady       units.Bytes
 	PerPartition bool
 }
 
@@ -189,8 +189,8 @@ func (y Young) Explain(w brief.Words) Explanation {
 
 // InActive is a measured size without an age, of partitions that are each smaller than a segment.
 type InActive struct {
-	Measured  calc.Bytes
-	Retention calc.Millis
+	Measured  units.Bytes
+	Retention units.Millis
 	Roll      Roll
 }
 
@@ -230,7 +230,7 @@ func (n NeverDeleted) Abridged() brief.Part {
 
 // Filling is a measured topic that has not reached its retention time.
 type Filling struct {
-	Measured, Peak calc.Bytes
+	Measured, Peak units.Bytes
 	PerPartition   bool
 }
 
@@ -254,9 +254,9 @@ const (
 
 // Peak is the simulated size of a topic.
 type Peak struct {
-	Replica, Topic, Broker calc.Bytes // Broker is 0 without brokers
+	Replica, Topic, Broker units.Bytes // Broker is 0 without brokers
 	Growth                 Growth
-	Until                  calc.Millis
+	Until                  units.Millis
 	Empty                  bool // nothing is written
 }
 
@@ -292,7 +292,7 @@ func (p Peak) reaches(w brief.Words) brief.Phrase {
 
 // Rolls is the time after which a segment rolls, and the setting that decides it.
 type Rolls struct {
-	After calc.Millis
+	After units.Millis
 	Key   string
 }
 
@@ -302,7 +302,7 @@ func (r Rolls) Phrase(w brief.Words) brief.Phrase {
 }
 
 // Failed is a simulation that ends with an error of Kafka.
-type Failed struct{ Replica calc.Bytes }
+type Failed struct{ Replica units.Bytes }
 
 // Phrase returns the size until then.
 func (f Failed) Phrase(w brief.Words) brief.Phrase {
@@ -311,8 +311,8 @@ func (f Failed) Phrase(w brief.Words) brief.Phrase {
 
 // Outage is a time without remote storage, for a topic without a throughput.
 type Outage struct {
-	Time    calc.Millis
-	PerRate calc.Bytes // what 1 MB/s adds in that time
+	Time    units.Millis
+	PerRate units.Bytes // what 1 MB/s adds in that time
 }
 
 // Phrase returns the rule and the growth.
@@ -332,11 +332,11 @@ func (s Stuck) Phrase(w brief.Words) brief.Phrase {
 }
 
 // SizeEffect is the effect of a fix on the peak of a partition.
-type SizeEffect calc.Bytes
+type SizeEffect units.Bytes
 
 // Phrase returns words such as "3.73 GB per partition".
 func (s SizeEffect) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("%s per partition", calc.Bytes(s))
+	return w.Say("%s per partition", units.Bytes(s))
 }
 
 // Unbounded are topics of a cluster whose settings give no size per throughput.
@@ -354,7 +354,7 @@ func (u Unbounded) Abridged() brief.Part {
 
 // Purged is a topic whose application deletes its records, as Kafka Streams does in a repartition topic.
 type Purged struct {
-	Peak calc.Bytes // 0 without a throughput
+	Peak units.Bytes // 0 without a throughput
 }
 
 // Phrase implements [brief.Part].

@@ -3,10 +3,11 @@ package explain
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has the observations that the settings do not explain, and their possible causes.
@@ -47,7 +48,7 @@ type Hypothesis struct {
 	Suspect Suspect
 	Count   int64
 	Rate    measured.PerDay
-	Setting calc.Pair
+	Setting core.Pair
 }
 
 // Phrase returns the cause in a few words.
@@ -149,8 +150,8 @@ func (h Hypothesis) item(w brief.Words, topic string) brief.Item {
 
 // Unexplained is an observed age or size above what the settings explain. It has either the ages or the sizes.
 type Unexplained struct {
-	Age, MostAge   calc.Millis
-	Size, MostSize calc.Bytes
+	Age, MostAge   units.Millis
+	Size, MostSize units.Bytes
 	Topic          string       // as a word of a shell command, or ""
 	Hypotheses     []Hypothesis // the likeliest first
 	omitted        int          // of the two hypotheses that the headline names
@@ -207,9 +208,9 @@ func (u Unexplained) Describe(w brief.Words) Description {
 // Overdue is the closed segments in a listing that retention should have deleted.
 type Overdue struct {
 	Segments       int
-	Bytes          calc.Bytes
-	Age, Retention calc.Millis // Age is the time since the last write to the oldest
-	Causes         Unexplained // only its topic and its hypotheses
+	Bytes          units.Bytes
+	Age, Retention units.Millis // Age is the time since the last write to the oldest
+	Causes         Unexplained  // only its topic and its hypotheses
 }
 
 // Phrase returns words such as "2 closed segments with 2 GiB are overdue: the oldest is 21 d old, but retention.ms is 7 d".
@@ -224,7 +225,7 @@ func (o Overdue) Phrase(w brief.Words) brief.Phrase {
 func (o Overdue) Explain(w brief.Words) Explanation { return o.Causes.Explain(w) }
 
 // Smaller is a measured size below what the throughput explains.
-type Smaller struct{ Size, Least calc.Bytes }
+type Smaller struct{ Size, Least units.Bytes }
 
 // Phrase implements [brief.Part].
 func (f Smaller) Phrase(w brief.Words) brief.Phrase {

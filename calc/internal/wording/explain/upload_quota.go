@@ -1,14 +1,14 @@
 package explain
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // OverQuota is a broker that leads more tiered throughput than it may upload.
 type OverQuota struct {
-	Led, Allowed calc.ByteRate
+	Led, Allowed units.ByteRate
 	Lasting      bool // otherwise it does so only at times, after a failure, or with an assumed number of brokers
 }
 

@@ -3,7 +3,7 @@ package render
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -13,9 +13,9 @@ import (
 
 // Metadata is the result of the check of __remote_log_metadata.
 type Metadata struct {
-	Finding    *calc.MetadataFinding // nil if no topic is tiered
+	Finding    *core.MetadataFinding // nil if no topic is tiered
 	Throughput string
-	Assumed    []calc.Assumption
+	Assumed    []core.Assumption
 	Warnings   []string
 
 	HasTopics bool // otherwise one with the broker defaults stands in for them
@@ -25,7 +25,7 @@ type Metadata struct {
 }
 
 // Unsafe reports whether a finding is a violation.
-func Unsafe(f *calc.MetadataFinding) bool { return f.Verdict == calc.VerdictAtRisk || !f.Covered }
+func Unsafe(f *core.MetadataFinding) bool { return f.Verdict == core.VerdictAtRisk || !f.Covered }
 
 // Sentence summarizes the result.
 func (m *Metadata) Sentence() string {
@@ -50,14 +50,14 @@ func (m *Metadata) dependsOnTopics() bool { return !m.HasTopics && m.Finding.Ret
 func (m *Metadata) isUnknown() bool { return m.dependsOnTopics() && !Unsafe(m.Finding) }
 
 var ownRetentionGap = gap.Gap{
-	Missing: "the retention of " + calc.MetadataTopicName, About: gap.Configs,
-	Next: gap.RunTool("kafka-topics.sh --describe --topic " + calc.MetadataTopicName),
+	Missing: "the retention of " + core.MetadataTopicName, About: gap.Configs,
+	Next: gap.RunTool("kafka-topics.sh --describe --topic " + core.MetadataTopicName),
 }
 
 // restsOnProperty reports whether the metadata is safe only if its topic has the retention of the broker's property.
 func (m *Metadata) restsOnProperty() bool { return !m.HasOwnRetention && !Unsafe(m.Finding) }
 
-// The values of "verdict" that are no [calc.Verdict].
+// The values of "verdict" that are no [core.Verdict].
 const (
 	nothingToCheck = "nothing to check" //text:no
 	unknownVerdict = "unknown"          //text:no
@@ -66,7 +66,7 @@ const (
 // JSON returns the result as partsize-metadata-check/1.
 func (m *Metadata) JSON() ([]byte, error) {
 	if m.Finding == nil {
-		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []calc.Assumption{}, Format: metadataFormat,
+		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []core.Assumption{}, Format: metadataFormat,
 			Verdict: nothingToCheck, Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
 	}
 	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
@@ -103,7 +103,7 @@ func (m *Metadata) Draft() brief.Draft {
 			own.Says = brief.Finding{When: brief.WithDefault{}, Fact: brief.MetadataGrows(f.PerYear)}
 		}
 	}
-	if f.Verdict == calc.VerdictAtRisk && !f.Config.Log.Compact {
+	if f.Verdict == core.VerdictAtRisk && !f.Config.Log.Compact {
 		own.Causes = []brief.Part{brief.MetadataDeletedFirst{}}
 		if m.HasThroughput {
 			own.Causes = append(own.Causes, restartOf(f))
@@ -119,10 +119,10 @@ func (m *Metadata) Draft() brief.Draft {
 	d.Add(own)
 	for _, trap := range f.TrapGroups() {
 		switch trap.Kind {
-		case calc.TrapCompacted: // the headline has it
-		case calc.TrapForever: // the row of the minimum safe retention has it
+		case core.TrapCompacted: // the headline has it
+		case core.TrapForever: // the row of the minimum safe retention has it
 			d.Say(brief.Detail, trap.Kind.Title())
-		case calc.TrapMSK: // it is reported wherever the cluster runs
+		case core.TrapMSK: // it is reported wherever the cluster runs
 			d.Say(brief.Detail, trap.Kind.Title())
 		default:
 			d.Say(brief.Warning, trap.Kind.Title())
@@ -131,12 +131,12 @@ func (m *Metadata) Draft() brief.Draft {
 	return d
 }
 
-const assumedMetadataRetention = calc.MetadataTopicName + ":retention.ms"
+const assumedMetadataRetention = core.MetadataTopicName + ":retention.ms"
 
 // asksForMinimum reports whether the input has the tiered topics, but no retention of the metadata to judge.
 func (m *Metadata) asksForMinimum() bool {
-	isAssumed := slices.ContainsFunc(m.Assumed, func(a calc.Assumption) bool { return a.Key == assumedMetadataRetention })
-	return isAssumed && m.HasTopics && m.Finding.Least.OK && m.Finding.Verdict == calc.VerdictUnbounded && !Unsafe(m.Finding)
+	isAssumed := slices.ContainsFunc(m.Assumed, func(a core.Assumption) bool { return a.Key == assumedMetadataRetention })
+	return isAssumed && m.HasTopics && m.Finding.Least.OK && m.Finding.Verdict == core.VerdictUnbounded && !Unsafe(m.Finding)
 }
 
 // finding returns the verdict of a check that has a tiered topic.
@@ -145,15 +145,15 @@ func (m *Metadata) finding() brief.Finding {
 	switch {
 	case f.Config.Log.Compact:
 		return brief.Finding{Verdict: brief.AtRisk, Fact: brief.CompactedMetadata{}}
-	case f.Verdict == calc.VerdictAtRisk && !m.HasThroughput:
+	case f.Verdict == core.VerdictAtRisk && !m.HasThroughput:
 		return brief.Finding{Verdict: brief.AtRisk, Fact: brief.CanOrphan{}}
-	case f.Verdict == calc.VerdictAtRisk && len(f.Topics) > 1:
+	case f.Verdict == core.VerdictAtRisk && len(f.Topics) > 1:
 		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{Topic: byRisk(f)[0].Name}}
-	case f.Verdict == calc.VerdictAtRisk:
+	case f.Verdict == core.VerdictAtRisk:
 		return brief.Finding{Verdict: brief.AtRiskFrom(f.From), Fact: brief.CanOrphan{}}
-	case f.Verdict == calc.VerdictUnbounded && !m.HasThroughput:
+	case f.Verdict == core.VerdictUnbounded && !m.HasThroughput:
 		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataKeepsGrowing{}, Only: assuming(m.Assumed)}
-	case f.Verdict == calc.VerdictUnbounded:
+	case f.Verdict == core.VerdictUnbounded:
 		return brief.Finding{Verdict: brief.SafeBut, Fact: brief.MetadataGrows(f.PerYear), Only: assuming(m.Assumed)}
 	case f.Covered:
 		return brief.Finding{Verdict: brief.Safe, Fact: brief.MetadataOutlives{}, Only: assuming(m.Assumed)}
@@ -166,9 +166,9 @@ func (m *Metadata) finding() brief.Finding {
 // assuming returns the retention values that a safe result assumes, as its condition. It names only the first, because a
 // headline leaves out a condition that is too long. Hardly anyone limits the size of the metadata, so the list of assumptions is enough
 // for that default.
-func assuming(assumed []calc.Assumption) []brief.Part {
-	retention := slices.DeleteFunc(assumedRetention(assumed), func(a calc.Assumption) bool {
-		return a.Key == calc.MetadataTopicName+":retention.bytes" && a.Value == "-1"
+func assuming(assumed []core.Assumption) []brief.Part {
+	retention := slices.DeleteFunc(assumedRetention(assumed), func(a core.Assumption) bool {
+		return a.Key == core.MetadataTopicName+":retention.bytes" && a.Value == "-1"
 	})
 	if len(retention) == 0 {
 		return nil

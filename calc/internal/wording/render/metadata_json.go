@@ -1,9 +1,11 @@
 package render
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 const metadataFormat = "partsize-metadata-check/1"
@@ -15,16 +17,16 @@ type metadataJSON struct {
 	Verdict   string              `json:"verdict"`
 	Sentence  string              `json:"sentence"`
 	Unsafe    bool                `json:"unsafe"`
-	From      *calc.Millis        `json:"at_risk_from_ms"`
+	From      *units.Millis       `json:"at_risk_from_ms"`
 	Covered   bool                `json:"safe_in_any_traffic"`
-	Retention *calc.Millis        `json:"retention_ms"`
-	Horizon   calc.Millis         `json:"horizon_ms"`
+	Retention *units.Millis       `json:"retention_ms"`
+	Horizon   units.Millis        `json:"horizon_ms"`
 	Topics    []metadataTopicJSON `json:"topics"`
 	Restart   *restartJSON        `json:"restart"`
 	Least     *leastJSON          `json:"least_safe"`
 	Disk      *metadataDisksJSON  `json:"disk"`
 	Traps     []trapJSON          `json:"traps"`
-	Assumed   []calc.Assumption   `json:"assumed"`
+	Assumed   []core.Assumption   `json:"assumed"`
 	Warnings  []string            `json:"warnings"`
 }
 
@@ -33,62 +35,62 @@ type metadataTopicJSON struct {
 	Partitions int64       `json:"partitions"`
 	AtRisk     bool        `json:"at_risk"`
 	Segments   int64       `json:"segments_at_risk"`
-	Stored     calc.Bytes  `json:"bytes_at_risk"`
+	Stored     units.Bytes `json:"bytes_at_risk"`
 	First      *windowJSON `json:"first,omitempty"`
 }
 
 type windowJSON struct {
-	Partition int64        `json:"partition"`
-	Metadata  int64        `json:"metadata_partition"`
-	Base      calc.Offset  `json:"base"`
-	Stored    calc.Bytes   `json:"bytes"`
-	Newest    calc.Millis  `json:"newest_record_ms"`
-	Started   calc.Millis  `json:"copy_started_ms"`
-	Lost      calc.Millis  `json:"lost_ms"`
-	By        calc.Reason  `json:"lost_by"`
-	Deleted   *calc.Millis `json:"deleted_ms"`
+	Partition int64         `json:"partition"`
+	Metadata  int64         `json:"metadata_partition"`
+	Base      units.Offset  `json:"base"`
+	Stored    units.Bytes   `json:"bytes"`
+	Newest    units.Millis  `json:"newest_record_ms"`
+	Started   units.Millis  `json:"copy_started_ms"`
+	Lost      units.Millis  `json:"lost_ms"`
+	By        sim.Reason    `json:"lost_by"`
+	Deleted   *units.Millis `json:"deleted_ms"`
 }
 
 type restartJSON struct {
-	At       calc.Millis `json:"t_ms"`
-	Chosen   bool        `json:"chosen"`
-	Segments int64       `json:"segments"`
-	Stored   calc.Bytes  `json:"bytes"`
-	Cost     string      `json:"cost_a_month"`
-	Price    string      `json:"price"` // per GiB-month
+	At       units.Millis `json:"t_ms"`
+	Chosen   bool         `json:"chosen"`
+	Segments int64        `json:"segments"`
+	Stored   units.Bytes  `json:"bytes"`
+	Cost     string       `json:"cost_a_month"`
+	Price    string       `json:"price"` // per GiB-month
 }
 
 type leastJSON struct {
-	Retention *calc.Millis   `json:"retention_ms"`
+	Retention *units.Millis  `json:"retention_ms"`
 	Why       string         `json:"why,omitempty"`
-	Advised   *calc.Millis   `json:"recommended_ms"`
+	Advised   *units.Millis  `json:"recommended_ms"`
 	Terms     []timeTermJSON `json:"terms"`
 	Without   []timeTermJSON `json:"not_counted"`
 }
 
 type timeTermJSON struct {
-	Name string       `json:"name"`
-	Time *calc.Millis `json:"ms,omitempty"`
-	Why  string       `json:"why"`
-	Keys []string     `json:"keys"`
+	Name string        `json:"name"`
+	Time *units.Millis `json:"ms,omitempty"`
+	Why  string        `json:"why"`
+	Keys []string      `json:"keys"`
 }
 
 type metadataDisksJSON struct {
 	Now       metadataDiskJSON `json:"now"`
 	Advised   metadataDiskJSON `json:"recommended"`
 	Unlimited metadataDiskJSON `json:"unlimited"`
-	PerYear   calc.Bytes       `json:"bytes_written_a_year"`
+	PerYear   units.Bytes      `json:"bytes_written_a_year"`
 	Events    int64            `json:"events_a_year"`
 }
 
 type metadataDiskJSON struct {
-	Retention *calc.Millis `json:"retention_ms"`
-	PerBroker calc.Bytes   `json:"bytes_a_broker"`
-	Total     calc.Bytes   `json:"bytes"`
+	Retention *units.Millis `json:"retention_ms"`
+	PerBroker units.Bytes   `json:"bytes_a_broker"`
+	Total     units.Bytes   `json:"bytes"`
 }
 
 type trapJSON struct {
-	Kind  calc.TrapKind `json:"kind"`
+	Kind  core.TrapKind `json:"kind"`
 	Topic string        `json:"topic,omitempty"`
 	Key   string        `json:"key"`
 	Value string        `json:"value"`
@@ -97,14 +99,14 @@ type trapJSON struct {
 }
 
 // some returns nil for a time that is never reached or unlimited.
-func some(m calc.Millis) *calc.Millis {
-	if m == calc.Never || m < 0 {
+func some(m units.Millis) *units.Millis {
+	if m == units.Never || m < 0 {
 		return nil
 	}
 	return &m
 }
 
-func metadataJSONOf(f *calc.MetadataFinding, assumed []calc.Assumption, warnings []string) metadataJSON {
+func metadataJSONOf(f *core.MetadataFinding, assumed []core.Assumption, warnings []string) metadataJSON {
 	j := metadataJSON{
 		Format: metadataFormat, Verdict: verdictCodes[f.Verdict], Unsafe: Unsafe(f), From: some(f.From), Covered: f.Covered,
 		Retention: some(f.Retention), Horizon: f.Horizon, Topics: []metadataTopicJSON{}, Traps: []trapJSON{},
@@ -112,7 +114,7 @@ func metadataJSONOf(f *calc.MetadataFinding, assumed []calc.Assumption, warnings
 		Least:   &leastJSON{Retention: some(f.Least.Time), Why: f.Least.Why, Advised: some(f.Least.Advised)},
 		Disk: &metadataDisksJSON{diskOfMetadata(f.Disk), diskOfMetadata(f.Advised), diskOfMetadata(f.Default),
 			f.PerYear, f.Events},
-		Assumed:  append([]calc.Assumption{}, assumed...),
+		Assumed:  append([]core.Assumption{}, assumed...),
 		Warnings: append([]string{}, warnings...),
 	}
 	for i := range f.Topics {
@@ -135,7 +137,7 @@ func metadataJSONOf(f *calc.MetadataFinding, assumed []calc.Assumption, warnings
 	return j
 }
 
-func diskOfMetadata(d calc.MetadataDisk) metadataDiskJSON {
+func diskOfMetadata(d core.MetadataDisk) metadataDiskJSON {
 	return metadataDiskJSON{some(d.Retention), d.PerBroker, d.Total}
 }
 
@@ -147,4 +149,4 @@ func money(billionths int64) string {
 // verdictCodes are the values of "verdict". Unlike the names of the verdicts, they are never translated.
 //
 //text:no
-var verdictCodes = [...]string{calc.VerdictSafe: "safe", calc.VerdictAtRisk: "at risk", calc.VerdictUnbounded: "unbounded growth"}
+var verdictCodes = [...]string{core.VerdictSafe: "safe", core.VerdictAtRisk: "at risk", core.VerdictUnbounded: "unbounded growth"}

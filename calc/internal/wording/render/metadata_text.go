@@ -6,17 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // limit formats a retention time.
-func limit(m calc.Millis) string {
+func limit(m units.Millis) string {
 	if m < 0 {
 		return "unlimited"
 	}
@@ -24,12 +25,12 @@ func limit(m calc.Millis) string {
 }
 
 // assumedRetention returns the assumptions about retention.ms and retention.bytes.
-func assumedRetention(assumed []calc.Assumption) []calc.Assumption {
-	return slices.DeleteFunc(slices.Clone(assumed), func(a calc.Assumption) bool { return !strings.HasPrefix(settingOf(a), "retention.") })
+func assumedRetention(assumed []core.Assumption) []core.Assumption {
+	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return !strings.HasPrefix(settingOf(a), "retention.") })
 }
 
 // metadataSummary states the result. A result that reads as safe names the retention values that it assumes.
-func metadataSummary(f *calc.MetadataFinding, assumed []calc.Assumption) string {
+func metadataSummary(f *core.MetadataFinding, assumed []core.Assumption) string {
 	retention := assumedRetention(assumed)
 	condition := ""
 	if len(retention) > 0 {
@@ -38,17 +39,17 @@ func metadataSummary(f *calc.MetadataFinding, assumed []calc.Assumption) string 
 	switch {
 	case f.Config.Log.Compact:
 		return brief.Words{}.Sentences(brief.Finding{Verdict: brief.AtRisk, Fact: brief.CompactedMetadata{}})
-	case f.Verdict == calc.VerdictAtRisk:
+	case f.Verdict == core.VerdictAtRisk:
 		return fmt.Sprintf("At risk from %s%s: after that, a restart or reassignment can orphan remote segments, which no broker can then read or delete (KAFKA-15682).", format.Duration(f.From), condition)
-	case f.Verdict == calc.VerdictUnbounded:
-		return fmt.Sprintf("Unbounded growth%s: no segment is orphaned, but %s grows by %s per year, including replicas.", condition, calc.MetadataTopicName, both(f.PerYear))
+	case f.Verdict == core.VerdictUnbounded:
+		return fmt.Sprintf("Unbounded growth%s: no segment is orphaned, but %s grows by %s per year, including replicas.", condition, core.MetadataTopicName, both(f.PerYear))
 	case f.Covered:
 		return fmt.Sprintf("Safe%s: every remote segment is deleted before its metadata.", condition)
 	case f.Config.Log.RetentionBytes >= 0:
 		return fmt.Sprintf("Not safe for all traffic: %s is limited to %s per partition, so older events are deleted regardless of retention.ms. No segment is orphaned in the %s simulated.",
-			calc.MetadataTopicName, f.Config.Log.RetentionBytes, f.Horizon)
+			core.MetadataTopicName, f.Config.Log.RetentionBytes, f.Horizon)
 	}
-	return fmt.Sprintf("Not safe for all traffic: the retention of %s is below the safe minimum. No segment is orphaned in the %s simulated.", calc.MetadataTopicName, f.Horizon)
+	return fmt.Sprintf("Not safe for all traffic: the retention of %s is below the safe minimum. No segment is orphaned in the %s simulated.", core.MetadataTopicName, f.Horizon)
 }
 
 // WriteDetails writes the whole result.
@@ -59,12 +60,12 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 	}
 	l.Table(m.retentionTable(true))
 	l.Table(termTable(f))
-	if r := f.Restart; (f.Verdict == calc.VerdictAtRisk || f.Chosen) && !f.Config.Log.Compact {
+	if r := f.Restart; (f.Verdict == core.VerdictAtRisk || f.Chosen) && !f.Config.Log.Compact {
 		l.Paragraph(brief.Words{}.Sentences(restartOf(f)) + " " + fmt.Sprintf("They cost %s per month until deleted manually (at %s per GiB).", money(r.Cost), textfmt.Decimal(f.Price, 9)))
 	}
 	t := layout.Table{Title: fmt.Sprintf("Metadata disk usage: peak in %s", f.Horizon), Indented: true, Rows: [][]string{{"Retention", "per broker", "total"}}} //text:yes
 	names := []string{"current", "recommended", "default"}                                                                                                      //text:yes
-	for i, d := range []calc.MetadataDisk{f.Disk, f.Advised, f.Default} {
+	for i, d := range []core.MetadataDisk{f.Disk, f.Advised, f.Default} {
 		t.Rows = append(t.Rows, []string{names[i] + ", " + limit(d.Retention), d.PerBroker.String(), d.Total.String()})
 	}
 	l.Table(t)
@@ -89,7 +90,7 @@ func (m *Metadata) WriteDetails(l layout.Writer) {
 
 func (m *Metadata) retentionTable(inDetails bool) layout.Table {
 	f := m.Finding
-	exact := func(time calc.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
+	exact := func(time units.Millis) string { return fmt.Sprintf("%s (%d ms)", time, int64(time)) }
 	current := limit(f.Retention)
 	if f.Least.OK && current == limit(f.Least.Time) { // rounding hides which is longer
 		current = exact(f.Retention)
@@ -124,7 +125,7 @@ func (m *Metadata) retentionTable(inDetails bool) layout.Table {
 }
 
 // termTable shows what the minimum safe retention consists of.
-func termTable(f *calc.MetadataFinding) layout.Table {
+func termTable(f *core.MetadataFinding) layout.Table {
 	t := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"Time", "part of the minimum"}}}
 	for _, term := range f.Least.Terms {
 		if term.Time > 0 {
@@ -139,13 +140,13 @@ func termTable(f *calc.MetadataFinding) layout.Table {
 	return t
 }
 
-func restartOf(f *calc.MetadataFinding) brief.Part {
+func restartOf(f *core.MetadataFinding) brief.Part {
 	r := f.Restart
 	return brief.OrphanedByRestart{At: r.At, Worst: !f.Chosen, Segments: int64(r.Segments), Bytes: r.Stored}
 }
 
 // windowTable shows the life cycle of the first segment at risk and of its metadata.
-func windowTable(f *calc.MetadataFinding) (t layout.Table) {
+func windowTable(f *core.MetadataFinding) (t layout.Table) {
 	first := byRisk(f)[0]
 	if !first.AtRisk() {
 		return t
@@ -160,26 +161,26 @@ func windowTable(f *calc.MetadataFinding) (t layout.Table) {
 			{w.MetadataNewest.String(), "last event is written to that metadata segment"},
 			{w.Lost.String(), fmt.Sprintf("metadata segment is deleted (%s); a broker that reloads the metadata loses segment %d", w.LostBy, w.Base)},
 		}}
-	if w.Deleted != calc.Never {
+	if w.Deleted != units.Never {
 		t.Rows = append(t.Rows, []string{w.Deleted.String(), fmt.Sprintf("segment %d is due for deletion", w.Base)})
 	}
 	return t
 }
 
 // byRisk returns the topics, starting with the first that is at risk.
-func byRisk(f *calc.MetadataFinding) []calc.TopicRisk {
+func byRisk(f *core.MetadataFinding) []core.TopicRisk {
 	topics := slices.Clone(f.Topics)
-	stable.Sort(topics, func(x, y calc.TopicRisk) int { return cmp.Compare(x.First.Lost, y.First.Lost) })
+	stable.Sort(topics, func(x, y core.TopicRisk) int { return cmp.Compare(x.First.Lost, y.First.Lost) })
 	return topics
 }
 
-func topicTable(f *calc.MetadataFinding) layout.Table {
+func topicTable(f *core.MetadataFinding) layout.Table {
 	t, risks := layout.Table{Remarks: true, Rows: [][]string{{"Topic", "Partitions", "First segment at risk"}}}, 0
 	for i, topic := range byRisk(f) {
 		what := "none" //text:yes
 		if w := topic.First; topic.AtRisk() {
 			until := "onwards" //text:yes
-			if risks++; w.Deleted != calc.Never {
+			if risks++; w.Deleted != units.Never {
 				until = "to " + w.Deleted.String()
 			}
 			what = fmt.Sprintf("offset %d of partition %d, from %s %s", w.Base, w.Partition, w.Lost, until)

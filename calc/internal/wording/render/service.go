@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Service is the result of checking topics against one service, or against all.
@@ -15,7 +16,7 @@ type Service struct {
 	Request   provider.Request
 	Internal  []string    // internal topics, which are not checked
 	PerBroker brief.Usage // the conditions of a broker's usage, such as a lost broker; it has no amount
-	Assumed   []calc.Assumption
+	Assumed   []core.Assumption
 	Warnings  []string
 
 	// Rows is the result for all services. The fields below it are for one.
@@ -133,9 +134,9 @@ func explanation(v provider.Verdict) string {
 
 // Units returns the family of units that the verdicts use: that of the reserved storage, or else that of the disk.
 func (c *Service) Units() format.Units {
-	given := map[string]calc.Bytes{}
+	given := map[string]units.Bytes{}
 	for _, p := range c.Request.Given() {
-		given[p.Key], _ = calc.ParseBytes(p.Value) // only the sizes are used
+		given[p.Key], _ = units.ParseBytes(p.Value) // only the sizes are used
 	}
 	ofTopic := UnitsOfTopics(&c.Request)
 	switch {

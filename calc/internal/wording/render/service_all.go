@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -42,8 +42,8 @@ func (c *Service) draftOfAll(d brief.Draft, own brief.Entry) brief.Draft {
 		own.Despite = []brief.Open{{Gap: gap.Gap{Missing: "more input for some plans", Next: gap.Pass("--details")}}}
 	}
 	d.Add(own)
-	d.Assumed = slices.DeleteFunc(slices.Clone(c.Assumed), func(a calc.Assumption) bool { // if the services differ
-		return slices.ContainsFunc(c.Assumed, func(b calc.Assumption) bool { return a.Key == b.Key && a.Value != b.Value })
+	d.Assumed = slices.DeleteFunc(slices.Clone(c.Assumed), func(a core.Assumption) bool { // if the services differ
+		return slices.ContainsFunc(c.Assumed, func(b core.Assumption) bool { return a.Key == b.Key && a.Value != b.Value })
 	})
 	d.Figures = layout.Table{Remarks: true, Rows: append(c.verdictRows(others), rejectionRows(rejected)...)}
 	d.Next = []brief.Step{{Type: "--service NAME", For: "the rules, fixes and sources of one service"}, {Type: "--details", For: "the deciding rule of every plan"}}
@@ -96,7 +96,7 @@ func (c *Service) mainReason(rejected []provider.Row) brief.Part {
 		return nil
 	}
 	reason := rulesOut{setting: decidingKey(groups[0][0]), count: len(groups[0]), of: len(rejected)}
-	if _, _, isSetting := calc.SettingOf(reason.setting); !isSetting || 2*reason.count < reason.of {
+	if _, _, isSetting := core.SettingOf(reason.setting); !isSetting || 2*reason.count < reason.of {
 		return nil // the rows say more
 	}
 	if topics := c.Request.Topics; len(topics) == 1 && topics[0].Config.IsSet(reason.setting) {

@@ -3,7 +3,7 @@ package render
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -39,14 +39,14 @@ func (c *Service) assumptionsChangedBy(f provider.Fix) (values []string) {
 	if f.Loses || len(f.Unset) > 0 {
 		return nil
 	}
-	for _, p := range append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
+	for _, p := range append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
 		_, isOption := provider.OptionOf(p.Key)
-		isCount := settingOf(calc.Assumption{Key: p.Key}) == "partitions"
-		i := slices.IndexFunc(c.Assumed, func(a calc.Assumption) bool { return a.Key == p.Key })
+		isCount := settingOf(core.Assumption{Key: p.Key}) == "partitions"
+		i := slices.IndexFunc(c.Assumed, func(a core.Assumption) bool { return a.Key == p.Key })
 		switch {
 		case i >= 0 && (isCount || slices.Contains([]string{"plan", "units", "brokers", "broker.size", "throughput"}, p.Key)):
 			values = append(values, p.Key+"="+c.Assumed[i].Value)
-		case isOption && slices.ContainsFunc(c.Request.Given(), func(given calc.Pair) bool { return given.Key == p.Key }):
+		case isOption && slices.ContainsFunc(c.Request.Given(), func(given core.Pair) bool { return given.Key == p.Key }):
 			return nil
 		case !isOption && p.Key != "placement" && (f.Key != "brokers" || !isCount):
 			return nil // more brokers come with a partition count only if none was specified

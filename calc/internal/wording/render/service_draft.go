@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Draft completes a draft that has the question and the limit. disk is the finding for the fullest broker's disk, which
@@ -205,7 +206,7 @@ func (c *Service) outline(v provider.Verdict) brief.Part {
 		return brief.Text("Too many records are written per second")
 	}
 	_, isOption := provider.OptionOf(key)
-	if _, _, isSetting := calc.SettingOf(key); !isSetting && !isOption {
+	if _, _, isSetting := core.SettingOf(key); !isSetting && !isOption {
 		key = "" // a derived quantity has no key that the user could enter
 	}
 	return brief.Rule{Key: key, OfDisk: rule != nil && (rule.Ladder != nil || rule.Staircase != nil)}
@@ -246,7 +247,7 @@ func (c *Service) disk() brief.Fullest {
 	if c.Usage.Scope != provider.BrokerStorage {
 		return brief.TheInstance
 	}
-	if slices.ContainsFunc(c.Request.Given(), func(p calc.Pair) bool { return p.Key == "volumes" && p.Value != "1" }) {
+	if slices.ContainsFunc(c.Request.Given(), func(p core.Pair) bool { return p.Key == "volumes" && p.Value != "1" }) {
 		return brief.FullestLogDir
 	}
 	return brief.FullestBroker
@@ -356,7 +357,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		}
 		if c.IsUnreached != nil && c.IsUnreached(f) {
 			fix.Change = effect.Effect{}
-			limit, _ := calc.ParseBytes(f.Value) // it has been compared with the partitions
+			limit, _ := units.ParseBytes(f.Value) // it has been compared with the partitions
 			threshold := brief.Threshold{Limit: limit}
 			note(threshold.Caution(threshold.Words()).String())
 		}
@@ -404,7 +405,7 @@ func (c *Service) breachesOther(changed provider.Request, disksAreJudged bool) b
 // fix describes a fix that has been verified.
 func (c *Service) fix(f provider.Fix) brief.Fix {
 	fix, changed := brief.Fix{Settings: []string{}, Change: effectOf(f)}, c.Request
-	for _, p := range append([]calc.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
+	for _, p := range append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
 		if p.Key != "" {
 			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
 		}
@@ -446,7 +447,7 @@ func (c *Service) keepsTodaysRetention(f provider.Fix) bool {
 		return false
 	}
 	text, isGiven := before.Topics[0].Config.Given(f.Key)
-	today, err := calc.ParseMillis(text)
-	proposed, _ := calc.ParseMillis(f.Value) // the fix has been verified
+	today, err := units.ParseMillis(text)
+	proposed, _ := units.ParseMillis(f.Value) // the fix has been verified
 	return isGiven && err == nil && 0 <= today && today <= proposed
 }

@@ -1,8 +1,9 @@
 package render
 
 import (
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // checkJSON is the format partsize-check/1. Sizes are in bytes.
@@ -17,7 +18,7 @@ type checkJSON struct {
 	Usage       *diskUsageJSON    `json:"usage,omitempty"`
 	Disk        *diskJSON         `json:"disk,omitempty"`
 	Verdicts    []verdictJSON     `json:"verdicts"`
-	Assumptions []calc.Assumption `json:"assumed"`
+	Assumptions []core.Assumption `json:"assumed"`
 	Warnings    []string          `json:"warnings"`
 }
 
@@ -30,40 +31,40 @@ type subjectJSON struct {
 }
 
 type reservedJSON struct {
-	Storage   *calc.Bytes         `json:"storage_bytes"` // null: not known
-	Limit     *calc.Bytes         `json:"limit_bytes"`
-	Reserved  calc.Bytes          `json:"reserved_bytes"`
+	Storage   *units.Bytes        `json:"storage_bytes"` // null: not known
+	Limit     *units.Bytes        `json:"limit_bytes"`
+	Reserved  units.Bytes         `json:"reserved_bytes"`
 	Percent   string              `json:"percent,omitempty"`
-	Simulated *calc.Bytes         `json:"simulated_bytes,omitempty"`
+	Simulated *units.Bytes        `json:"simulated_bytes,omitempty"`
 	Topics    []reservedTopicJSON `json:"topics"`
 }
 
 type reservedTopicJSON struct {
-	Topic      string     `json:"topic"`
-	Partitions int64      `json:"partitions"`
-	Assumed    bool       `json:"partitions_assumed,omitempty"`
-	Each       calc.Bytes `json:"partition_bytes"`
-	Total      calc.Bytes `json:"bytes"`
-	Percent    string     `json:"percent,omitempty"`
-	Fit        *int64     `json:"more_partitions_fit,omitempty"`
-	Ignored    []string   `json:"ignored,omitempty"`
+	Topic      string      `json:"topic"`
+	Partitions int64       `json:"partitions"`
+	Assumed    bool        `json:"partitions_assumed,omitempty"`
+	Each       units.Bytes `json:"partition_bytes"`
+	Total      units.Bytes `json:"bytes"`
+	Percent    string      `json:"percent,omitempty"`
+	Fit        *int64      `json:"more_partitions_fit,omitempty"`
+	Ignored    []string    `json:"ignored,omitempty"`
 }
 
 type diskJSON struct {
-	Size     calc.Bytes       `json:"bytes"`
-	Peak     calc.Bytes       `json:"peak_bytes"`
-	PeakAt   calc.Millis      `json:"peak_at_ms"`
+	Size     units.Bytes      `json:"bytes"`
+	Peak     units.Bytes      `json:"peak_bytes"`
+	PeakAt   units.Millis     `json:"peak_at_ms"`
 	Cleaning map[string]int64 `json:"cleanings"`
 	Kept     []keptJSON       `json:"topics"`
 	Assumed  []string         `json:"assumed"`
 }
 
 type keptJSON struct {
-	Topic      string       `json:"topic"`
-	Configured calc.Millis  `json:"retention_ms"`
-	Least      *calc.Millis `json:"kept_at_least_ms"` // null: nothing was deleted
-	Most       calc.Millis  `json:"kept_at_most_ms"`
-	Forced     int64        `json:"segments_before_their_time"`
+	Topic      string        `json:"topic"`
+	Configured units.Millis  `json:"retention_ms"`
+	Least      *units.Millis `json:"kept_at_least_ms"` // null: nothing was deleted
+	Most       units.Millis  `json:"kept_at_most_ms"`
+	Forced     int64         `json:"segments_before_their_time"`
 }
 
 type verdictJSON struct {
@@ -77,7 +78,7 @@ type verdictJSON struct {
 	Sentence string            `json:"sentence"`
 	Fixes    []fixJSON         `json:"fixes,omitempty"`
 	Missing  []string          `json:"missing,omitempty"`
-	Assumed  []calc.Assumption `json:"assumed,omitempty"` // only with --service all
+	Assumed  []core.Assumption `json:"assumed,omitempty"` // only with --service all
 	Others   int               `json:"more_rules,omitempty"`
 	Source   *provider.Source  `json:"source,omitempty"`
 }
@@ -98,8 +99,8 @@ type changeJSON struct {
 
 type diskUsageJSON struct {
 	Scope     provider.StorageScope `json:"scope"`
-	Peak      calc.Bytes            `json:"peak_bytes"`
-	Size      calc.Bytes            `json:"disk_bytes,omitempty"`
+	Peak      units.Bytes           `json:"peak_bytes"`
+	Size      units.Bytes           `json:"disk_bytes,omitempty"`
 	Percent   string                `json:"percent,omitempty"`
 	Brokers   int64                 `json:"brokers,omitempty"`
 	Unbounded bool                  `json:"unbounded"`
@@ -111,7 +112,7 @@ type checkAllJSON struct {
 	Breach bool   `json:"breach"`
 	subjectJSON
 	Services    []verdictJSON     `json:"services"`
-	Assumptions []calc.Assumption `json:"assumed"`
+	Assumptions []core.Assumption `json:"assumed"`
 	Warnings    []string          `json:"warnings"`
 }
 
@@ -119,7 +120,7 @@ func (c *Service) resultJSON() checkJSON {
 	j := checkJSON{
 		Format: "partsize-check/1", Service: c.Request.Service.ID, Plan: c.Request.Plan().ID,
 		Verdict: c.Decides.Effect.String(), Breach: c.Decides.Breach(), subjectJSON: c.subject(),
-		Assumptions: append([]calc.Assumption{}, c.Assumed...), Warnings: append([]string{}, c.Warnings...),
+		Assumptions: append([]core.Assumption{}, c.Assumed...), Warnings: append([]string{}, c.Warnings...),
 	}
 	if c.Account != nil {
 		j.Reserved = reservedOf(c.Account, c.Request)
@@ -204,7 +205,7 @@ func diskOf(d *provider.Disk) *diskJSON {
 	}
 	for _, k := range d.Kept {
 		one := keptJSON{Topic: k.Topic, Configured: k.Configured, Most: k.Most, Forced: k.Forced}
-		if k.Least != calc.Never {
+		if k.Least != units.Never {
 			one.Least = &k.Least
 		}
 		j.Kept = append(j.Kept, one)

@@ -3,8 +3,8 @@
 package render
 
 import (
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // mostListed limits the rows of a table of topics.
@@ -19,7 +19,7 @@ func moreTopics(all int) string {
 }
 
 // both formats a size in binary and decimal units.
-func both(b calc.Bytes) string {
+func both(b units.Bytes) string {
 	if b < 1000 {
 		return b.String()
 	}

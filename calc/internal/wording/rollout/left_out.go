@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/placement"
@@ -36,7 +36,7 @@ func wordsOf(obstacle permit.Obstacle, lostRacks []string) (reason, remedy strin
 	if obstacle != permit.LosesRack || n == 0 {
 		return obstacles[obstacle].reason, obstacles[obstacle].remedy
 	}
-	racks := calc.Printable(textfmt.And(textfmt.First(lostRacks, mostNamed)))
+	racks := core.Printable(textfmt.And(textfmt.First(lostRacks, mostNamed)))
 	return fmt.Sprintf(textfmt.Plural(n, "rack %s would lose its last broker", "racks %s would lose their last brokers"), racks),
 		textfmt.Plural(n, "First add a broker in that rack, or choose another broker with remove_broker.",
 			"First add a broker in each of those racks, or choose other brokers with remove_broker.")
@@ -79,7 +79,7 @@ func partitionCounts(partitions []placement.Partition) string {
 			parts = append(parts, fmt.Sprintf("%s of %s other topics", textfmt.Number(rest), textfmt.Number(len(topics)-i)))
 			break
 		}
-		parts, rest = append(parts, fmt.Sprintf("%s of %s", count, calc.Printable(topic))), rest-counts[topic]
+		parts, rest = append(parts, fmt.Sprintf("%s of %s", count, core.Printable(topic))), rest-counts[topic]
 	}
 	return textfmt.And(parts)
 }

@@ -3,10 +3,10 @@ package rollout
 import (
 	"fmt"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says what must wait for the moves, and what happens if an operator stops halfway.
@@ -34,11 +34,11 @@ func ProducersLast(topics []string) string {
 }
 
 // IsSooner reports whether a disk is full clearly sooner than before. Two simulations may round the same time differently.
-func IsSooner(full, before calc.Millis) bool { return full < before-before/50 }
+func IsSooner(full, before units.Millis) bool { return full < before-before/50 }
 
 // Filling is a disk that a part of a change fills.
 type Filling struct {
-	At      calc.Millis
+	At      units.Millis
 	IsDated bool // At rests on today's data and throughput
 }
 
@@ -76,8 +76,8 @@ func (f *Filling) before(step advice.Step) advice.Step {
 
 // Stops is when the first disk is full without the configs that follow the moves.
 type Stops struct {
-	Script        *Filling    // nil unless the commands before the moves bring that forward
-	Before, Moved calc.Millis // before the moves, and after them
+	Script        *Filling     // nil unless the commands before the moves bring that forward
+	Before, Moved units.Millis // before the moves, and after them
 }
 
 // stops returns those of a change. If none were simulated, its configs are the same on both sides of the moves.
@@ -96,7 +96,7 @@ func (g *Guide) scriptStep(c Configs) advice.Step {
 	}
 	step.Note = textfmt.Sentences(lossOf(c.Losing), ProducersLast(c.NewTopics))
 	filling := g.stops(c).Script
-	if filling != nil && g.Full == calc.Never {
+	if filling != nil && g.Full == units.Never {
 		step.Note = textfmt.Sentences("The move prevents the full disk, so do not delay it.", step.Note)
 	}
 	return filling.before(step)

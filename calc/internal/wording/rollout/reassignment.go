@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Reassignment is the file for kafka-reassign-partitions.sh, with what its user must know and do.
@@ -29,8 +29,8 @@ func (r *Reassignment) fail(warnings ...string) {
 }
 
 // Suggested returns the export of the moves that a result suggests within its brokers. files may be nil. growthFills is when
-// disk.growth fills a disk, or [calc.Never].
-func Suggested(r *cluster.Result, files *inventory.Inventory, growthFills calc.Millis) (o Reassignment) {
+// disk.growth fills a disk, or [units.Never].
+func Suggested(r *cluster.Result, files *inventory.Inventory, growthFills units.Millis) (o Reassignment) {
 	if down := cluster.DownBrokers(r); down != nil {
 		o.fail(textfmt.Sentences(Outage(down), "To replace the lost replicas instead, set placement=balanced."))
 	}

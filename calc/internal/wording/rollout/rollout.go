@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Guide has the words for a rollout.
@@ -25,7 +26,7 @@ type Guide struct {
 	Deadline       *brief.Deadline // of today's disks; may be nil
 
 	units   format.Units
-	version calc.Version
+	version units.Version
 }
 
 // Of returns the guide for a result, or nil if it has Kafka's placement. waiting is as in [cluster.RolloutOf].
@@ -51,7 +52,7 @@ func (g *Guide) Title() string {
 	case g.Copies > 0 && g.CrossesBrokers:
 		return fmt.Sprintf("Move %s to %s", replicaCount(g.Copies), brokerList(g.Receivers))
 	case len(g.Targets) == 1:
-		return fmt.Sprintf("Move %s to %s on %s", replicaCount(g.Copies), calc.Printable(g.Targets[0].Path), brokerList(g.Receivers))
+		return fmt.Sprintf("Move %s to %s on %s", replicaCount(g.Copies), core.Printable(g.Targets[0].Path), brokerList(g.Receivers))
 	case g.Copies > 0:
 		return fmt.Sprintf("Move %s between the log directories of %s", replicaCount(g.Copies), brokerList(g.Receivers))
 	case g.Incomplete() || g.FewRacks != nil:
@@ -118,7 +119,7 @@ func (g *Guide) rackWarning() string {
 	count := textfmt.Plural(n, "%s partition keeps several replicas in one rack, and none in another: %s.",
 		"%s partitions keep several replicas in one rack, and none in another: %s.")
 	remedy := fmt.Sprintf("Balancing restores the spread only as far as the disks stay below %s. "+
-		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(calc.Bytes(g.Limit), 100*100))
+		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(units.Bytes(g.Limit), 100*100))
 	switch {
 	case g.ClosedRack:
 		remedy = "In a missing rack, every broker is cordoned or cannot receive replicas. Lift a cordon, or repair or add a broker there, and scan again."
@@ -153,11 +154,11 @@ func (g *Guide) Warnings() (all []string) {
 			cluster.TopicList(g.Unsized)))
 	}
 	switch {
-	case g.Full == calc.Never, g.IsFullReported:
+	case g.Full == units.Never, g.IsFullReported:
 	case g.Full >= g.FullBefore:
 		var w brief.Words
 		all = append(all, format.SpellOut(w.Sentences(g.Deadline.Before(w.Say("even with this placement, a disk is full %s", When(g.Full))))))
-	case g.FullBefore == calc.Never:
+	case g.FullBefore == units.Never:
 		all = append(all, fmt.Sprintf("After this change, a disk is full %s. Without it, none fills up.", When(g.Full)))
 	default:
 		all = append(all, fmt.Sprintf("After this change, a disk is full %s instead of %s.", When(g.Full), When(g.FullBefore)))
@@ -172,7 +173,7 @@ func (g *Guide) Warnings() (all []string) {
 }
 
 // When says how soon a disk is full.
-func When(at calc.Millis) string {
+func When(at units.Millis) string {
 	if at == 0 {
 		return "almost at once"
 	}
@@ -429,7 +430,7 @@ const mostLeftOut = 20
 func partitionList(partitions []placement.Partition, most int) string {
 	names := make([]string, len(partitions))
 	for i, p := range partitions {
-		names[i] = calc.Printable(p.Topic) + "-" + strconv.Itoa(int(p.Number))
+		names[i] = core.Printable(p.Topic) + "-" + strconv.Itoa(int(p.Number))
 	}
 	return textfmt.And(textfmt.First(names, most))
 }

@@ -9,29 +9,29 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/placement"
+	"github.com/partsize/partsize/calc/units"
 )
 
 var otherPartition = []placement.Partition{{Topic: "orders", Number: 7}}
 
 // oneMove returns a rollout that copies the only replica of a partition to broker 2.
 func oneMove() *Guide {
-	level := func(percent calc.Bytes) cluster.Level {
-		return cluster.Level{Used: percent * calc.GiB, Size: 100 * calc.GiB}
+	level := func(percent units.Bytes) cluster.Level {
+		return cluster.Level{Used: percent * units.GiB, Size: 100 * units.GiB}
 	}
 	broker := func(id int32) placement.BrokerSpec {
-		return placement.BrokerSpec{ID: id, Dirs: []placement.DirSpec{{Path: "/a", Size: 100 * calc.GiB}}}
+		return placement.BrokerSpec{ID: id, Dirs: []placement.DirSpec{{Path: "/a", Size: 100 * units.GiB}}}
 	}
-	return &Guide{version: calc.V4_3, Rollout: &cluster.Rollout{
+	return &Guide{version: units.V4_3, Rollout: &cluster.Rollout{
 		Proof: cluster.Proven, Brokers: []placement.BrokerSpec{broker(1), broker(2)}, Receivers: []int32{2}, Targets: []permit.Place{{Broker: 2, Path: "/a"}},
 		Moves:          []cluster.Move{{Partition: placement.Partition{Topic: "orders"}, Brokers: []int32{2}, Dirs: []string{""}}},
 		CrossesBrokers: true, FewestReplicas: map[string]int{"orders": 1}, Precautions: permit.Precautions{Between: true},
-		Copies: 1, Replicas: 8, Copied: calc.GiB, Now: level(60), During: level(70), After: level(40), Peak: level(50), Full: calc.Never, FullBefore: calc.Never,
+		Copies: 1, Replicas: 8, Copied: units.GiB, Now: level(60), During: level(70), After: level(40), Peak: level(50), Full: units.Never, FullBefore: units.Never,
 	}}
 }
 
@@ -52,7 +52,7 @@ var facts = map[string]fact{
 	"named":  func(g *Guide, _ *Configs) { g.IsNamed = true },
 	"after":  func(_ *Guide, c *Configs) { c.After, c.Grows = "AFTER", true },
 	"script-fills": func(_ *Guide, c *Configs) {
-		c.Stops = &Stops{Script: &Filling{}, Before: calc.Never, Moved: calc.Never}
+		c.Stops = &Stops{Script: &Filling{}, Before: units.Never, Moved: units.Never}
 	},
 	"creates":   func(g *Guide, _ *Configs) { g.Created = map[string][][]int32{"new": {{1}}} },
 	"reorders":  func(g *Guide, _ *Configs) { g.Reorders = true },
@@ -78,10 +78,10 @@ var facts = map[string]fact{
 	"no-disk":   func(g *Guide, _ *Configs) { g.Brokers[1].Dirs[0].Size, g.Now.Size = 0, 0 },
 	"old-disk":  func(g *Guide, _ *Configs) { g.Brokers[0].Dirs[0].Size = 0 },
 	"no-level":  func(g *Guide, _ *Configs) { g.Now.Used = 0 },
-	"fills":     func(g *Guide, _ *Configs) { g.Full = 3 * calc.Day },
+	"fills":     func(g *Guide, _ *Configs) { g.Full = 3 * units.Day },
 	"full":      func(g *Guide, _ *Configs) { g.Full = 0 },
-	"filled":    func(g *Guide, _ *Configs) { g.FullBefore = 3 * calc.Day },
-	"frees":     func(g *Guide, _ *Configs) { g.Freed = calc.GiB },
+	"filled":    func(g *Guide, _ *Configs) { g.FullBefore = 3 * units.Day },
+	"frees":     func(g *Guide, _ *Configs) { g.Freed = units.GiB },
 	"deletes":   func(_ *Guide, c *Configs) { c.Deletes = true },
 	"script":    func(_ *Guide, c *Configs) { c.Script = "SCRIPT" },
 	"later":     func(_ *Guide, c *Configs) { c.Later = map[string]int{"orders": 3} },

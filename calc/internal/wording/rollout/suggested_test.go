@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // Both brokers have all replicas in /a. The replica lists are not in the order of the broker IDs.
@@ -32,7 +32,7 @@ func TestMovesBetweenLogDirectoriesKeepThePreferredLeader(t *testing.T) {
 		require.NoError(t, err)
 		r, err := cluster.RunWorst(m.Description, -1, nil)
 		require.NoError(t, err)
-		return Suggested(r, in.Inventory, calc.Never)
+		return Suggested(r, in.Inventory, units.Never)
 	}
 	o := reassign(topics, sizes)
 	assert.False(t, o.Incomplete, o.Warnings)

@@ -11,9 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
@@ -46,16 +48,16 @@ func newTrueLog(t *testing.T, w workload, rate float64) *trueLog {
 		l.totals = append(l.totals, l.totals[i]+perSecond/recordBytes*step/1000)
 		series = append(series, fmt.Sprintf("%d:%dB/s", i*step, perSecond))
 	}
-	var in calc.Input
+	var in core.Input
 	require.NoError(t, in.Set("produce.series", strings.Join(series, ",")))
 	require.NoError(t, in.Set("retention.ms", fmt.Sprint(l.retention)))
 	require.NoError(t, in.Set("horizon", fmt.Sprint(pastDays+futureDays, "d")))
-	scenario, err := calc.NewScenario(in)
+	scenario, err := core.NewScenario(in)
 	require.NoError(t, err)
-	s := calc.NewSimulation(scenario.Plan())
+	s := sim.NewSimulation(scenario.Plan())
 	for at := int64(0); at <= (pastDays+futureDays)*day; at += step {
-		for next, ok := s.Next(); ok && next <= calc.Millis(at); next, ok = s.Next() {
-			s.StepBefore(calc.Millis(at)+1, false)
+		for next, ok := s.Next(); ok && next <= units.Millis(at); next, ok = s.Next() {
+			s.StepBefore(units.Millis(at)+1, false)
 		}
 		l.sizes = append(l.sizes, int64(s.Usage().Log))
 	}
@@ -114,7 +116,7 @@ func snapshotOf(t *testing.T, logs []*trueLog, capacity, now int64) []byte {
 func scenarioOf(snapshot []byte) *answer.Scenario {
 	return answer.Load(answer.Input{
 		Files:    []inventory.Source{{Name: "snapshot.json", Data: snapshot}},
-		Settings: []calc.Pair{{Key: "horizon", Value: fmt.Sprint(futureDays, "d")}},
+		Settings: []core.Pair{{Key: "horizon", Value: fmt.Sprint(futureDays, "d")}},
 	})
 }
 
@@ -186,7 +188,7 @@ func (s *score) add(c trial, d answer.ScanLogDir, alarm bool) {
 		}
 	}
 	linear := predictLinear(c.usage[:recorded/step+1]) > float64(c.capacity)
-	full := calc.Millis(int64(slices.IndexFunc(c.usage, func(used int64) bool { return used >= c.capacity }))*step - recorded)
+	full := units.Millis(int64(slices.IndexFunc(c.usage, func(used int64) bool { return used >= c.capacity }))*step - recorded)
 	if c.peak < c.capacity {
 		s.healthy, s.peakErrors = s.healthy+1, append(s.peakErrors, max(float64(*d.Peak)/float64(c.peak)-1, 1-float64(*d.Peak)/float64(c.peak)))
 		count(&s.falseAlarms, d.Verdict != "fits")
@@ -196,11 +198,11 @@ func (s *score) add(c trial, d answer.ScanLogDir, alarm bool) {
 	s.fills++
 	count(&s.linearFound, linear)
 	if count(&s.found, alarm); alarm {
-		earliest, latest := *d.FullIn.Earliest, calc.Millis(futureDays*day)
+		earliest, latest := *d.FullIn.Earliest, units.Millis(futureDays*day)
 		if d.FullIn.Latest != nil {
 			latest = *d.FullIn.Latest
 		}
-		count(&s.inRange, earliest-calc.Millis(step) <= full && full <= latest+calc.Millis(step))
+		count(&s.inRange, earliest-units.Millis(step) <= full && full <= latest+units.Millis(step))
 		s.widths = append(s.widths, float64(latest-earliest)/float64(full))
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
@@ -83,8 +83,8 @@ func (s *scan) applyTopicConfig(resource *kmsg.DescribeConfigsResponseResource, 
 	}
 	t.Config = map[string]string{}
 	for _, c := range resource.Configs {
-		row, _, known := calc.SettingOf(c.Name)
-		if !isStorageConfig(&c, known && (row.Group != calc.NoEffect || c.Name == "min.insync.replicas")) {
+		row, _, known := core.SettingOf(c.Name)
+		if !isStorageConfig(&c, known && (row.Group != core.NoEffect || c.Name == "min.insync.replicas")) {
 			continue
 		}
 		override := c.Source == kmsg.ConfigSourceDynamicTopicConfig || version == 0 && !c.IsDefault

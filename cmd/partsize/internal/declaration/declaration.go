@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/cmd/partsize/formats"
@@ -61,9 +61,9 @@ type Declaration struct {
 // resource is a parsed declaration.
 type resource interface {
 	// edit returns the edited resource, and a file that can replace the declaring one when the result is read back.
-	edit(edits []calc.Pair) (text, file string, err error)
+	edit(edits []core.Pair) (text, file string, err error)
 	// line returns an edit in the resource's notation.
-	line(edit calc.Pair) string
+	line(edit core.Pair) string
 }
 
 // Files is the input that a topic was read from.
@@ -158,9 +158,9 @@ func valuesOf(topic *inventory.Topic) map[string]string {
 	return values
 }
 
-// canonical returns a value as [calc.Input.KafkaValue] spells it, or unchanged if it is invalid.
+// canonical returns a value as [core.Input.KafkaValue] spells it, or unchanged if it is invalid.
 func canonical(key, value string) string {
-	var in calc.Input
+	var in core.Input
 	if in.Set(key, value) == nil {
 		if spelled, ok := in.KafkaValue(key); ok {
 			return spelled
@@ -171,7 +171,7 @@ func canonical(key, value string) string {
 
 // Edit returns the resource with the given values, which are in Kafka's notation. The error is a clause that says why
 // the resource cannot be edited safely; [Declaration.Lines] then tells the user what to change.
-func (d *Declaration) Edit(edits []calc.Pair) (string, error) {
+func (d *Declaration) Edit(edits []core.Pair) (string, error) {
 	if d.obstacle != nil {
 		return "", d.obstacle
 	}
@@ -192,7 +192,7 @@ func (d *Declaration) Edit(edits []calc.Pair) (string, error) {
 }
 
 // with returns the declared values after some edits.
-func (d *Declaration) with(edits []calc.Pair) map[string]string {
+func (d *Declaration) with(edits []core.Pair) map[string]string {
 	values := maps.Clone(d.Values)
 	for _, e := range edits {
 		values[e.Key] = e.Value
@@ -201,7 +201,7 @@ func (d *Declaration) with(edits []calc.Pair) map[string]string {
 }
 
 // Lines returns the edits in the notation of the declaration, as far as that is known.
-func (d *Declaration) Lines(edits []calc.Pair) (lines []string) {
+func (d *Declaration) Lines(edits []core.Pair) (lines []string) {
 	for _, e := range edits {
 		if d.resource != nil {
 			lines = append(lines, d.resource.line(e))
@@ -213,7 +213,7 @@ func (d *Declaration) Lines(edits []calc.Pair) (lines []string) {
 }
 
 // kafkaLine returns an edit in Kafka's own notation.
-func kafkaLine(e calc.Pair) string { return fmt.Sprintf("%s=%s", e.Key, cmp.Or(e.Value, `""`)) }
+func kafkaLine(e core.Pair) string { return fmt.Sprintf("%s=%s", e.Key, cmp.Or(e.Value, `""`)) }
 
 // secretName matches a key whose value may be a secret, up to the start of that value.
 const secretName = `(?i)(passw(or)?d|passphrase|pwd|secret|token|credential|jaas|authorization|` +

@@ -12,7 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 )
 
 // manifest is a Strimzi KafkaTopic.
@@ -113,7 +113,7 @@ func contains(n *yaml.Node, holds func(*yaml.Node) bool) bool {
 	return holds(n) || slices.ContainsFunc(n.Content, func(c *yaml.Node) bool { return contains(c, holds) })
 }
 
-func (m *manifest) edit(edits []calc.Pair) (text, file string, err error) {
+func (m *manifest) edit(edits []core.Pair) (text, file string, err error) {
 	switch {
 	case contains(m.object, func(n *yaml.Node) bool { return n.Anchor != "" || n.Kind == yaml.AliasNode }):
 		return "", "", errors.New("it shares values through YAML anchors")
@@ -204,7 +204,7 @@ func jsonString(text string) string {
 	return string(quoted)
 }
 
-func (m *manifest) line(e calc.Pair) string {
+func (m *manifest) line(e core.Pair) string {
 	if e.Key == Partitions {
 		return "partitions: " + e.Value + " (in spec)"
 	}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -62,7 +62,7 @@ func (d *Declaration) conflict(values map[string]string) error {
 }
 
 // MayRemove returns the running topic's values that the edited resource removes if they are overrides. The files do not show that.
-func (d *Declaration) MayRemove(edits []calc.Pair) []string {
+func (d *Declaration) MayRemove(edits []core.Pair) []string {
 	if d.Tool == Strimzi { // the operator would have removed them already, so they are the brokers' values
 		return nil
 	}
@@ -72,9 +72,9 @@ func (d *Declaration) MayRemove(edits []calc.Pair) []string {
 // unlisted returns the simulated configs of the running topic that have an origin, and that a resource with these values resets.
 func (d *Declaration) unlisted(values map[string]string, origin kafkaconf.Origin) (pairs []string) {
 	for _, key := range slices.Sorted(maps.Keys(d.running.origins)) {
-		row, _, known := calc.SettingOf(key)
+		row, _, known := core.SettingOf(key)
 		if _, listed := values[key]; d.removesUnlisted && !listed && known && row.Why == "" && d.running.origins[key] == origin {
-			pairs = append(pairs, kafkaLine(calc.Pair{Key: key, Value: d.running.values[key]}))
+			pairs = append(pairs, kafkaLine(core.Pair{Key: key, Value: d.running.values[key]}))
 		}
 	}
 	return pairs

@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/partsize/partsize/calc"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -137,7 +137,7 @@ func (b *block) hasSecret() bool {
 	return hasSecret(text) || literalsInBlock.MatchString(text)
 }
 
-func (b *block) edit(edits []calc.Pair) (text, file string, err error) {
+func (b *block) edit(edits []core.Pair) (text, file string, err error) {
 	text = b.text
 	for _, e := range edits {
 		if text, err = b.set(text, e); err != nil {
@@ -149,7 +149,7 @@ func (b *block) edit(edits []calc.Pair) (text, file string, err error) {
 }
 
 // notation returns the name and the value of an edit as the resource writes them. ok is false if they are unknown.
-func (b *block) notation(e calc.Pair) (name, value string, ok bool) {
+func (b *block) notation(e core.Pair) (name, value string, ok bool) {
 	underscores := strings.ReplaceAll(e.Key, ".", "_")
 	switch {
 	case e.Key == Partitions:
@@ -162,7 +162,7 @@ func (b *block) notation(e calc.Pair) (name, value string, ok bool) {
 	return strconv.Quote(e.Key), strconv.Quote(e.Value), true
 }
 
-func (b *block) line(e calc.Pair) string {
+func (b *block) line(e core.Pair) string {
 	name, value, ok := b.notation(e)
 	switch {
 	case !ok:
@@ -174,7 +174,7 @@ func (b *block) line(e calc.Pair) string {
 }
 
 // set returns the text of the resource with one edit.
-func (b *block) set(text string, e calc.Pair) (string, error) {
+func (b *block) set(text string, e core.Pair) (string, error) {
 	file, err := parseHCL(text)
 	if err != nil {
 		return "", err

@@ -1,0 +1,113 @@
+package core_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
+)
+
+func scenarioOfSettings(t require.TestingT, settings string) core.Scenario {
+	var in core.Input
+	for pair := range strings.FieldsSeq(settings) {
+		key, value, _ := strings.Cut(pair, "=")
+		require.NoError(t, in.Set(key, value))
+	}
+	s, err := core.NewScenario(in)
+	require.NoError(t, err, settings)
+	return s
+}
+
+// compareOutline compares the outline of a log with its simulation, and reports whether there was an outline.
+func compareOutline(t require.TestingT, settings string) (outlined bool) {
+	s := scenarioOfSettings(t, settings)
+	full, short := sim.Survey(s.Plan(), nil), sim.Survey(usage.Outlined(s.Plan()), nil)
+	near := func(want, got units.Bytes, what string) {
+		if max(want-got, got-want) > want/1000 {
+			require.Equal(t, want, got, "%s of %s", what, settings)
+		}
+	}
+	require.Equal(t, full.Peak().Log.Bytes, short.Peak().Log.Bytes, settings)
+	require.Equal(t, full.Counts().OpenFiles, short.Counts().OpenFiles, settings)
+	require.Equal(t, full.Counts().MemoryMaps, short.Counts().MemoryMaps, settings)
+	require.Len(t, short.Envelope(), len(full.Envelope()), settings)
+	near(full.Peak().Allocated.Bytes, short.Peak().Allocated.Bytes, "the peak")
+	near(full.Peak().Apparent.Bytes, short.Peak().Apparent.Bytes, "the apparent peak")
+	require.Equal(t, full.Peak().Remote, short.Peak().Remote, settings)
+	for i, want := range full.Envelope() { // the dates of a plan come from these intervals
+		got := &short.Envelope()[i]
+		require.Equal(t, want.Remote, got.Remote, "interval %d of %s", i, settings)
+		near(want.Allocated.Low, got.Allocated.Low, "a minimum")
+		near(want.Allocated.High, got.Allocated.High, "a maximum")
+		near(want.Apparent.Low, got.Apparent.Low, "an apparent minimum")
+		near(want.Apparent.High, got.Apparent.High, "an apparent maximum")
+	}
+	return short.Counts().Events < full.Counts().Events // an outline has no events
+}
+
+func TestAnOutlineFollowsTheSimulation(t *testing.T) {
+	testseed.CheckTimes(t, 200, func(t *rapid.T) {
+		one := func(values ...string) string { return " " + rapid.SampledFrom(values).Draw(t, "setting") }
+		settings := fmt.Sprintf("produce=%d%s horizon=%dh", 999-rapid.IntRange(0, 998).Draw(t, "rate"),
+			strings.TrimSpace(one("0kB/s", "kB/s", "00kB/s", "B/s", "/s", "/h")), 500-rapid.IntRange(0, 499).Draw(t, "horizon"))
+		settings += one("produce.growth=8%", "", "produce.growth=40%", "produce.growth=-20%")
+		settings += one("", "produce.daily=40,160,130,70", "produce.daily=0,200", "produce.weekly=120,120,120,120,120,50,0")
+		settings += one("retention.ms=1d", "retention.ms=7d", "retention.ms=12h", "retention.ms=1min", "retention.ms=-1")
+		settings += one("", "", "retention.bytes=20GB", "retention.bytes=100MB", "retention.bytes=1", "retention.bytes=0")
+		settings += one("", "segment.bytes=256MiB", "segment.ms=1h", "segment.index.bytes=2MiB", "index.interval.bytes=100000")
+		settings += one("", "record.value=100", "record.value=4200", "batch.size=1000000 linger.ms=500", "producers=300")
+		settings += one("", "log.retention.check.interval.ms=1min", "log.retention.check.interval.ms=1h", "file.delete.delay.ms=2h")
+		settings += one("", "", "backlog=20GB backlog.age=2d backlog.rate=1TiB/s", "backlog=20GB", "timestamp.shift=-10h", "produce.stop=3d",
+			"produce.start=2d", "kafka.version=2.8")
+		compareOutline(t, settings)
+	})
+}
+
+func TestATieredOutlineFollowsTheSimulation(t *testing.T) {
+	testseed.CheckTimes(t, 200, func(t *rapid.T) {
+		one := func(values ...string) string { return " " + rapid.SampledFrom(values).Draw(t, "setting") }
+		settings := fmt.Sprintf("remote.storage.enable=true produce=%d%s horizon=%dh", 999-rapid.IntRange(0, 998).Draw(t, "rate"),
+			strings.TrimSpace(one("0kB/s", "kB/s", "B/s", "/s", "/h")), 300-rapid.IntRange(0, 299).Draw(t, "horizon"))
+		settings += one("produce.growth=8%", "", "produce.growth=40%", "produce.growth=-20%")
+		settings += one("", "produce.daily=40,160,130,70", "produce.daily=0,200", "produce.weekly=120,120,120,120,120,50,0")
+		settings += one("retention.ms=1d", "retention.ms=7d", "retention.ms=-1")
+		settings += one("local.retention.ms=6h", "local.retention.ms=1d", "local.retention.ms=15min", "local.retention.ms=1min", "")
+		settings += one("", "", "local.retention.bytes=20GB", "local.retention.bytes=100MB")
+		settings += one("", "", "remote.upload.rate=10MB/s", "remote.upload.rate=1MB/s", "remote.upload.latency=20s", "remote.delete.latency=90s",
+			"remote.log.manager.task.interval.ms=10min", "remote.upload.latency=0 remote.delete.latency=0")
+		settings += one("", "segment.bytes=64MiB", "segment.ms=1h", "segment.ms=1d", "segment.index.bytes=2MiB")
+		settings += one("", "record.value=100", "record.value=4200", "batch.size=1000000 linger.ms=500", "producers=300")
+		settings += one("", "log.retention.check.interval.ms=1min", "log.retention.check.interval.ms=1h", "file.delete.delay.ms=2h")
+		settings += one("", "", "backlog=20GB backlog.age=2d backlog.rate=1TiB/s", "backlog=2GB backlog.rate=1TiB/s", "timestamp.shift=-10h",
+			"produce.stop=3d", "produce.start=2d", "kafka.version=3.6")
+		compareOutline(t, settings)
+	})
+}
+
+func TestWhichLogsAreOutlined(t *testing.T) {
+	const plain = "produce=2MB/s retention.ms=3d produce.growth=4% horizon=20d "
+	for _, other := range []string{
+		"", "log.retention.check.interval.ms=1min", "log.retention.check.interval.ms=10s", "retention.bytes=100GB", "retention.ms=-1",
+		"backlog=200GB backlog.age=5d backlog.rate=1TiB/s", "producers=50", "produce.daily=0,200",
+		"remote.storage.enable=true", "remote.storage.enable=true local.retention.ms=6h",
+	} {
+		assert.True(t, compareOutline(t, plain+other), other)
+	}
+	for _, other := range []string{
+		"produce.stop=10d", "produce.daily=0,200 retention.ms=1h", "timestamp.shift=-4d", "retention.bytes=0",
+		"remote.storage.enable=true local.retention.ms=10s", "remote.storage.enable=true remote.upload.rate=1MB/s",
+		"remote.storage.enable=true retention.bytes=100GB", "remote.storage.enable=true remote.log.manager.copy.max.bytes.per.second=10MB",
+		"cleanup.policy=compact,delete record.keys=1000", "preallocate=true",
+	} {
+		assert.False(t, compareOutline(t, plain+other), other)
+	}
+}

@@ -1,0 +1,3 @@
+package core
+
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"

@@ -1,3 +1,0 @@
-package calc
-
-import _ "github.com/partsize/partsize/calc/internal/base/testseed"
