@@ -6,13 +6,15 @@ import (
 )
 
 type (
-	// Input is the settings of one topic and its workload, as text.
+	// Input is the settings of one topic and its workload, as text. Its supported methods are [core.Input.Set], [core.Input.Get] and
+	// [core.Input.Changed].
 	Input = core.Input
-	// Pair is one setting.
+	// Pair is one setting, with the fields Key and Value.
 	Pair = core.Pair
-	// Scenario is a validated [Input].
+	// Scenario is a validated [Input]. Its supported methods are [core.Scenario.Log], [core.Scenario.LargestBatch],
+	// [core.Scenario.MostBytes] and [core.Scenario.Plan].
 	Scenario = core.Scenario
-	// Answer is the result of [Run].
+	// Answer is the result of [Run]. Its supported field is Timeline.
 	Answer = core.Answer
 )
 

@@ -158,7 +158,7 @@ func TestAComparisonDescribesOnlyTheBaselineAsSuch(t *testing.T) {
 			comparedWith(t, answer.Input{Settings: pairs("throughput=100kB/s" + cluster + c.baseline)}, c.change).Brief(),
 			comparedClusters(t, "a:throughput=100kB/s b:throughput=50kB/s"+cluster+c.baseline, c.change),
 		} {
-			assert.Equal(t, c.grows, strings.Contains(b.Question, "growing by 5% per month"), b.Question)
+			assert.Equal(t, c.grows, strings.Contains(b.Question, "growing by 5 % per month"), b.Question)
 		}
 	}
 }

@@ -24,7 +24,7 @@ func TestEveryQuestionDoubtsTheSameInput(t *testing.T) {
 		{threeReplicas + "topic.produce=1MB/s disk=1TB retention.ms=7d produce.growth=10%", "fails", ""},
 		{threeReplicas + "topic.produce=1MB/s disk=1TB retention.ms=7d produce.growth=10% horizon=30d", "ok", ""},
 		{threeReplicas + "topic.size=1400GB disk=500GB retention.ms=1d oldest.record=20d", "unknown", "93 %"},
-		{threeReplicas + "topic.produce=5MB/s disk=2TB retention.ms=168", "ok", "did you mean 168h?"},
+		{threeReplicas + "topic.produce=5MB/s disk=2TB retention.ms=168", "unknown", "did you mean 168h?"},
 		{threeReplicas + "topic.produce=5MB/s disk=2TB retention.bytes=500", "ok", "did you mean 500GB?"},
 	} {
 		briefs := diskQuestions(t, loadAny(c.settings))

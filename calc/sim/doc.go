@@ -11,7 +11,7 @@
 // several batches can arrive in one millisecond. Batches with different sizes or decreasing timestamps are appended one
 // by one. Property tests compare both paths with an independent batch-by-batch oracle.
 //
-// The package takes resolved settings and does not validate them. Package calc builds a plan from Kafka's configuration
+// The package takes resolved settings and does not validate them. Package core builds a plan from Kafka's configuration
 // keys and a workload.
 package sim
 

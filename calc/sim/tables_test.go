@@ -95,7 +95,7 @@ func TestIndexPreallocationTable(t *testing.T) {
 	refused := 0
 	for _, r := range table.Rows {
 		if r.Error != "" {
-			refused++ // Kafka cannot create the log, and package calc rejects such a value
+			refused++ // Kafka cannot create the log, and package core rejects such a value
 			assert.Less(t, r.X, TimeIndexEntry)
 			continue
 		}

@@ -25,5 +25,5 @@ const (
 	TrafficDoubled = solver.TrafficDoubled
 )
 
-// Options returns the settings that a sizing question accepts in addition to those of package calc.
+// Options returns the settings that a sizing question accepts in addition to those of package core.
 func Options() []Option { return solver.Options() }

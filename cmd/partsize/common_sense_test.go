@@ -356,7 +356,9 @@ func (c crossed) checkMaximum(t *testing.T) {
 	}
 }
 
-// checkFixes checks that a fix which names a peak does not fail, and has no date.
+var holdsForYears = regexp.MustCompile(`for (\d+) years? only`)
+
+// checkFixes checks that a fix which names a peak does not fail, and has no date, within the time that it names.
 func (c crossed) checkFixes(t *testing.T, size told) {
 	for _, fix := range size.Fixes {
 		if !strings.Contains(singleSpaced(fix.Effect), "peaks at") {
@@ -367,6 +369,10 @@ func (c crossed) checkFixes(t *testing.T, size told) {
 			with = append(with, "placement=balanced")
 		}
 		a := c.ask(t, "compare", with...)
+		if holds := holdsForYears.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && a.Status == "fails" {
+			assert.Greater(t, a.date(), aboutAYear, "%s: %s", fix.Effect, a)
+			a = c.ask(t, "compare", append([]string{"horizon=" + holds[1] + "y"}, with...)...)
+		}
 		assert.True(t, a.Status != "fails" && a.date() > aboutAYear, "%s: %s", fix.Effect, a)
 	}
 }

@@ -74,7 +74,7 @@ type job struct {
 	typedDisk string // as typed; see [job.sizeEachDisk]
 }
 
-// alive reports whether the request is still wanted. It is the yield function of package calc's long calls.
+// alive reports whether the request is still wanted. It is the yield function of package core's long calls.
 func (j *job) alive() bool {
 	j.canceled = j.canceled || !j.progress(j.permille)
 	return !j.canceled
