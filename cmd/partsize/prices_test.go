@@ -57,7 +57,7 @@ func TestWhatACostSays(t *testing.T) {
 	)
 	for _, c := range []struct{ command, says, omits string }{
 		{running + "disk.price=0.1 --with disk.price=0.08", "costs 320 per month, not 400 (−80)", ""},
-		{running + "disk.price=0.1 --with brokers=5", "(+100, brokers not priced)", ""},
+		{running + "disk.price=0.1 --with brokers=5", "(+100; brokers are not priced)", ""},
 		{running + "disk.price=0.1 --with retention=3d", "", "per month"},
 		{autoscaled + "--with disk=3000GiB", "costs 1,800 per month, not 600 (+1,200), and 2,400 after autoscaling", ""},
 		{"size --service apsaramq throughput=5MB/s retention=3d disk.price=0.1 broker.price=300", "Unused broker.price", ""},

@@ -64,7 +64,7 @@ func (c Cost) Phrase(w Words) Phrase {
 	switch {
 	case c.Before == 0:
 	case c.changesServers():
-		total = w.Say("%s, not %s (%s, brokers not priced)", total, c.Money(c.Before), c.difference())
+		total = w.Say("%s, not %s (%s; brokers are not priced)", total, c.Money(c.Before), c.difference())
 	case c.Before != c.Cents:
 		total = w.Say("%s, not %s (%s)", total, c.Money(c.Before), c.difference())
 	case c.Enlarged == c.EnlargedBefore:
