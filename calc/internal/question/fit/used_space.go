@@ -31,11 +31,9 @@ func (c *Cluster) addShrunkSpace(d *brief.Draft, worst usage.Case) {
 	if c.outlook.ceiling.IsReached(stays.Peak, stays.Size) {
 		status = brief.Fails
 	}
-	before, after := c.Baseline.level(), stays
-	if before.Failure != after.Failure { // a failure that only one side must survive is no rise
-		before, after = c.Baseline.withoutFailure(), c.withoutFailure()
-		after.Peak, _ = peakIfUsedSpaceStays(today, changed, e, after)
-	}
+	// A failure that only one side must survive is no rise. Nor is a faster disk.growth, because data that stays does not grow faster.
+	before, after := c.Baseline.withoutFailure(), c.withoutFailure()
+	after.Peak, _ = peakIfUsedSpaceStays(today, changed, e, after)
 	const onePercent = 10_000
 	rises := shareOf(after) > shareOf(before)+onePercent
 	isExplained := c.Baseline.Given(cluster.TotalKey) != nil // what it leaves unexplained has two readings of its own
@@ -52,7 +50,7 @@ func (c *Cluster) addShrunkSpace(d *brief.Draft, worst usage.Case) {
 	d.Add(brief.Entry{Rank: brief.Failure, Status: status, Headline: brief.Finding{Fact: levels}, Next: []brief.Step{step}})
 }
 
-// withoutFailure returns the peak and the size of the fullest disk in normal operation.
+// withoutFailure returns the peak and the size of the fullest disk in normal operation, without disk.growth.
 func (c *Cluster) withoutFailure() (normal usage.Case) {
 	if dir, peak := cluster.FullestDir(c.result); dir != nil {
 		normal.Peak, normal.Size = peak, dir.Size
