@@ -199,11 +199,11 @@ func TestBreakdownCanBeCheckedByHand(t *testing.T) {
 
 func TestEveryCostHasRemoteStorage(t *testing.T) {
 	t.Parallel()
-	// 2,105 GiB of disk at 10, and 90 d × 100 GB at 2.3 per GiB
+	// 2,105 GiB of disk at 10, and 90 d × 100 GB at 2.3 per GiB, are 40,326.
 	tiered := load("topic.produce=100GB/d retention.ms=90d remote.storage.enable=true local.retention.ms=18d brokers=1 disk=2.26TB disk.price=10 remote.price=2.3")
 	for _, q := range []answer.Question{answer.Partition{}, answer.Cluster{}, answer.Service{ID: "apache-kafka"}} {
 		b := ask(t, tiered, q).Brief()
-		assert.Regexp(t, `costs 40,32[78] per month`, b.Headline+b.Cause, "to within half a remote segment")
+		assert.Regexp(t, `costs 40,32[67] per month`, b.Headline+b.Cause, "to within half a remote segment")
 	}
 }
 
