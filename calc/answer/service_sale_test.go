@@ -28,7 +28,7 @@ func TestOnlyAChangeMustBeOnSale(t *testing.T) {
 		{"aiven", "disk=200GiB", "disk=205GiB", brief.Tight, "disk=210GiB"},
 		{"tencent-ckafka", "storage=550GB", "storage=650GB", brief.Fails, "storage=700GB"},
 		{"tencent-ckafka", "storage=500GB", "brokers=6", brief.Fails, "retention=2d"},
-		{"tencent-ckafka", "disk=200GB", "disk=220GB", brief.Tight, "disk=233GB"},
+		{"tencent-ckafka", "disk=200GB", "disk=220GB", brief.Tight, "disk=233.33GB"},
 	} {
 		today := c.today + " brokers=3 disk.used=50%" + runningFor3Days
 		assert.Equal(t, c.status, compareOn(t, c.service, today, c.unsold).Brief().Status, "%+v", c)
