@@ -370,7 +370,7 @@ func (c crossed) checkFixes(t *testing.T, size told) {
 		}
 		a := c.ask(t, "compare", with...)
 		if holds := holdsForYears.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && a.Status == "fails" {
-			assert.Greater(t, a.date(), aboutAYear, "%s: %s", fix.Effect, a)
+			assert.Greater(t, a.date(), float64(aboutAYear), "%s: %s", fix.Effect, a)
 			a = c.ask(t, "compare", append([]string{"horizon=" + holds[1] + "y"}, with...)...)
 		}
 		assert.True(t, a.Status != "fails" && a.date() > aboutAYear, "%s: %s", fix.Effect, a)
