@@ -543,7 +543,7 @@ func (p *planExport) review() {
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
 	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil || scheduled
 	if p.hasTemplate {
-		first = append(first, "The plan has only the disk usage of the existing topics, so repeat the --alter command for each of them. "+
+		first = append(first, "The plan has only the disk usage of the existing topics, so repeat the kafka-configs.sh command for each of them. "+
 			"Never shorten an internal or a repartition topic.")
 		p.Incomplete = true
 	} else if p.source.in.ChangesUndescribed() {
