@@ -24,7 +24,7 @@ func TestSharedSnippetsWork(t *testing.T) {
 	p.click("#share")
 	p.toggle("share-theme", "dark")
 	p.wait(`$("#share-card")?.value.includes("theme=")`)
-	assert.Contains(t, p.value("#share-link"), "try=segment.ms")
+	assert.Contains(t, p.value("#share-link"), "try=v%3D1%26segment.ms%3D1d")
 	files := eval[[]string](p, `$$("#share-download a").map((a) => a.download)`)
 	assert.Len(t, files, 2)
 	for _, file := range files {
