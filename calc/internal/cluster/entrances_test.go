@@ -13,9 +13,9 @@ func Load(in Input) (d *Description, warnings []string, err error) {
 // Run simulates a cluster. progress may be nil; if it returns false, Run stops with [ErrStopped].
 // Any other error joins one [*Problem] per mistake in the description.
 func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
-	r, result, err := runUnadvised(d, progress)
+	r, result, err := runUntilPlaced(d, progress)
 	if err != nil {
 		return result, err
 	}
-	return r.advise(result)
+	return r.finish(result, d, progress)
 }
