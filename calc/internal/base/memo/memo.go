@@ -59,6 +59,19 @@ func (t *Table[K, V]) GetComplete(key K, calculate func() (value V, complete boo
 	return t.GetIn(new(Pass), key, calculate)
 }
 
+// Find returns the most recently used value that matches, and counts that as a use. matches must not call the table.
+func (t *Table[K, V]) Find(matches func(V) bool) (value V, isFound bool) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	for element := t.byUse.Front(); element != nil; element = element.Next() {
+		if e := element.Value.(*entry[K, V]); matches(e.value) {
+			t.byUse.MoveToFront(element)
+			return e.value, true
+		}
+	}
+	return value, false
+}
+
 // Pass is a series of calls to one table that is likely to recur in the same order. If it overflows the table, dropping the least
 // recently used value would drop each just before its next use. So the last values of a pass are dropped before its first ones.
 // The zero Pass is ready for use, also by several goroutines.

@@ -27,6 +27,22 @@ func TestTableKeepsTheMostRecentlyUsedWithinItsLimit(t *testing.T) {
 	assert.Equal(t, []string{"b"}, calculated("b", "b"))
 }
 
+func TestFindReturnsTheMostRecentMatchAndKeepsIt(t *testing.T) {
+	table := New(3, func(_, _ int) int { return 1 })
+	add := func(n int) { table.Get(n, func() int { return n }) }
+	find := func(divisor int) int {
+		n, isFound := table.Find(func(n int) bool { return n%divisor == 0 })
+		assert.Equal(t, n != 0, isFound)
+		return n
+	}
+	add(6)
+	add(4)
+	add(5)
+	assert.Equal(t, []int{4, 6, 0}, []int{find(2), find(3), find(7)})
+	add(7)
+	assert.Equal(t, []int{6, 4, 0}, []int{find(3), find(4), find(5)})
+}
+
 // In make test-race, this fails if any method lacks the lock.
 func TestTableIsSafeForConcurrentUse(t *testing.T) {
 	table := New(8, func(int, int) int { return 1 })
@@ -36,6 +52,7 @@ func TestTableIsSafeForConcurrentUse(t *testing.T) {
 			for i := range 1000 {
 				key := (i + worker) % 12
 				assert.Equal(t, 2*key, table.Get(key, func() int { return 2 * key }))
+				table.Find(func(value int) bool { return value == key })
 				if i%100 == 0 {
 					ClearAll()
 				}

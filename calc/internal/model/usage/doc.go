@@ -12,6 +12,8 @@
 //
 //   - Placement: draws.go chooses among Kafka's random placements, and balanced.go asks for the balanced one. brokers.go searches
 //     for the number of brokers.
+//   - Sums: summer.go adds up one disk after another, and summer_similar.go starts from the sums of a similar workload. drawn.go
+//     adds up all disks of a seed.
 //   - Failures: goals.go selects the worst case. failure.go and repair*.go reassign lost replicas, and returned.go refills a broker.
 //   - A change: past.go simulates what today's disks hold, from_stored.go continues it, and transition.go finds the levels.
 //     without_rise.go leaves out a rise that never ends, and added_partitions.go adds partitions.

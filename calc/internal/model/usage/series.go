@@ -37,6 +37,11 @@ func (c Series) Trimmed() Series {
 	return slices.Clone(c[:n])
 }
 
+// equals reports whether two series have the same length and sizes. A shared one needs no comparison.
+func (c Series) equals(other Series) bool {
+	return len(c) == len(other) && (&c[0] == &other[0] || slices.Equal(c, other))
+}
+
 // Adder adds series to a sum. The constant end of a series costs one addition.
 type Adder struct {
 	sum  []units.Bytes
@@ -88,7 +93,7 @@ func (b *batch) addEach(sum []units.Bytes, from int) {
 	b.n = 0
 }
 
-// Finish adds the waiting series and the constant ends.
+// Finish adds the waiting series and the constant ends. More series can be added afterwards.
 func (a Adder) Finish() {
 	a.waiting.addEach(a.sum, 0)
 	var end units.Bytes
@@ -96,4 +101,5 @@ func (a Adder) Finish() {
 		end += more
 		a.sum[i] += end
 	}
+	clear(a.ends)
 }

@@ -10,8 +10,10 @@ import (
 )
 
 // sawtoothPlan returns topics whose logs peak at different times. Some settle early, and some are constant.
-func sawtoothPlan(seed int64) *Workload {
-	w, random := unevenPlan(30), placement.NewRandom(seed)
+func sawtoothPlan(seed int64) *Workload { return sawtoothPlanOf(30, seed) }
+
+func sawtoothPlanOf(topics int, seed int64) *Workload {
+	w, random := unevenPlan(topics), placement.NewRandom(seed)
 	w.Axis = NewAxis(units.Day, 100+int(random.Below(100)))
 	for i, p := range w.Profiles[3:] {
 		high, period := make(Series, min(w.Len(), 1+int(random.Below(400)))), 2+int(random.Below(300))
