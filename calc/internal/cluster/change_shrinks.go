@@ -1,11 +1,10 @@
 package cluster
 
 import (
-	"slices"
-
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -30,10 +29,10 @@ func ShrinksUsedSpace(today, d *Description) bool {
 // ShrunkTopics returns the named topics that a description shrinks. today is as in [ShrinksUsedSpace].
 func ShrunkTopics(today, d *Description) (names []string) {
 	today = baselineOr(today, d)
+	before := TopicsByName(today)
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		was := slices.IndexFunc(today.Topics, func(old Topic) bool { return old.Name == t.Name })
-		if was >= 0 && IsUserTopic(t) && !IsDiskUsage(t) && shrinks(today, &today.Topics[was], d, t) {
+		if was := before[t.Name]; was != nil && IsUserTopic(t) && !IsDiskUsage(t) && shrinks(today, was, d, t) {
 			names = append(names, t.Name)
 		}
 	}
@@ -56,16 +55,21 @@ func baselineOr(today, d *Description) *Description {
 
 // shrinks reports whether a topic gets fewer replicas or writes, or a config that keeps less on the brokers.
 func shrinks(today *Description, was *Topic, d *Description, t *Topic) bool {
-	old, now, replicas := CurrentLog(today, was), LogOf(d, t), int64(was.Replication)
-	if size := was.size; size != nil {
-		replicas = size.Replicas
-		if size.Config != nil {
-			old = *size.Config
-		}
+	old, now, replicas := logOfStored(today, was), LogOf(d, t), int64(was.Replication)
+	if was.size != nil {
+		replicas = was.size.Replicas
 	}
 	writesLess := d.dailyBytes(t) < today.dailyBytes(was)-today.dailyBytes(was)/1000 // an inferred throughput is rounded
 	if size, isLimited := limit.OfReplica(now); isLimited && was.Present != nil && intmath.Mul(int64(size), int64(t.Partitions)) >= int64(total(was.Present)) {
 		now.RetentionBytes, now.LocalRetentionBytes = old.RetentionBytes, old.LocalRetentionBytes // all of the data fits within that limit
 	}
 	return int64(t.Replication) < replicas || writesLess || keepsLonger(now, old)
+}
+
+// logOfStored returns the config under which today's data of a topic was written.
+func logOfStored(today *Description, t *Topic) sim.LogConfig {
+	if t.size != nil && t.size.Config != nil {
+		return *t.size.Config
+	}
+	return CurrentLog(today, t)
 }

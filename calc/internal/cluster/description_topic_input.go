@@ -131,13 +131,13 @@ func OriginOf(d *Description, t *Topic, key string) (at inventory.Place, ok bool
 	if key == "topic.produce" {
 		key = "produce"
 	}
-	place, ok := t.origins[key]
+	place, ok := t.origins.of(key)
 	switch {
 	case ok:
 	case names.HasKey(t.Settings, key):
 		place = t.Place.Key("settings." + key)
 	case names.HasKey(d.Settings, key):
-		if place, ok = d.origins[key]; !ok {
+		if place, ok = d.origins.of(key); !ok {
 			place = d.settings.Key(key)
 		}
 	}

@@ -42,7 +42,7 @@ func (l *loader) addSeries() {
 	fromFile := len(all) == 1 && !names.HasKey(t.Settings, "produce.series")
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
-		if _, measured := t.origins["produce"]; measured && !names.HasKey(l.Use.Overrides, "topic.produce") && !names.HasKey(l.Use.Overrides, "produce") {
+		if _, measured := t.origins.of("produce"); measured && !names.HasKey(l.Use.Overrides, "topic.produce") && !names.HasKey(l.Use.Overrides, "produce") {
 			t.Produce, t.unset.produce = units.Rate{}, true
 		}
 		l.series = continuationOf(all[0].Series)

@@ -46,7 +46,7 @@ func (l *loader) addInventory() {
 			continue
 		}
 		t := d.topic(known, r.Topic)
-		if t.HasThroughput() && (t.origins["produce"].File == "" || t.origins["topic.produce"].File != "") {
+		if t.HasThroughput() && (t.origins.fileOf("produce") == "" || t.origins.fileOf("topic.produce") != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
 			isSettled := l.isTyped("topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
 			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(units.Day/units.Second) {
@@ -321,6 +321,7 @@ func (l *loader) addTopics(topicNames []string, settings []core.Pair) {
 		topicNames = []string{mainName}
 	}
 	known, named := d.numbers(), map[string]bool{}
+	d.Topics = slices.Grow(d.Topics, max(len(topicNames)-len(d.Topics), 0)) // a topic is large to copy
 	for _, name := range topicNames {
 		if err := core.CheckTopicName(name); err != nil {
 			l.problems.put(&Problem{Text: fmt.Sprintf("topic %v", err), Setting: "topic.name", Topic: name})
@@ -423,9 +424,13 @@ func (l *loader) warnOfSharedAmounts(shared []core.Pair, hasFiles bool) {
 
 // checkTopicNames rejects the settings for a topic that is not among topicNames.
 func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string) {
-	for _, name := range slices.Sorted(maps.Keys(own)) {
+	others := maps.Clone(own)
+	for _, name := range topicNames {
+		delete(others, name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(others)) {
 		switch {
-		case slices.Contains(topicNames, name) || l.incomplete:
+		case l.incomplete:
 		case name == core.MetadataTopicName:
 			l.checkMetadataLimits(own[name])
 		case slices.ContainsFunc(own[name], hasUnknownKey): // with the right key, the settings may add the topic

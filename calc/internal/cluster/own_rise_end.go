@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"slices"
-
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -26,6 +24,7 @@ func (d *Description) PossibleEndOf(daily units.Bytes, disks int) (end PossibleE
 	}
 	var stored, largest units.Bytes
 	var kept units.Millis // today
+	planned := TopicsByName(d)
 	for i := range today.Topics {
 		t := &today.Topics[i]
 		if !IsUserTopic(t) || t.size == nil || t.size.Bytes == 0 || specifiedThroughput(t).isSpecified {
@@ -40,8 +39,8 @@ func (d *Description) PossibleEndOf(daily units.Bytes, disks int) (end PossibleE
 		}
 		retention, _ := log.LocalRetention()
 		kept = max(kept, retention)
-		if k := slices.IndexFunc(d.Topics, func(now Topic) bool { return now.Name == t.Name }); k >= 0 {
-			changed := LogOf(d, &d.Topics[k])
+		if now := planned[t.Name]; now != nil {
+			changed := LogOf(d, now)
 			if !limit.Expires(changed) {
 				return end, false
 			}

@@ -193,10 +193,13 @@ func (l *linkInput) with(settings, defaults []core.Pair) *linkInput {
 	return &linkInput{settings: l.settings, options: l.options, topics: l.topics, changed: changed}
 }
 
-// topic returns the topic with a name, or an empty one.
+// topic returns the first topic with a name, or an empty one.
 func (l *linkInput) topic(name string) link.FurtherTopic {
-	if i := slices.IndexFunc(l.topics, func(t link.FurtherTopic) bool { return t.Name == name }); i >= 0 {
-		return l.topics[i]
-	}
-	return link.FurtherTopic{}
+	l.indexed.Do(func() {
+		l.byName = make(map[string]link.FurtherTopic, len(l.topics))
+		for _, t := range slices.Backward(l.topics) {
+			l.byName[t.Name] = t
+		}
+	})
+	return l.byName[name]
 }
