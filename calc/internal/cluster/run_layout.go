@@ -300,9 +300,9 @@ func byDir(refs []ref, dirs int) []ref {
 	return sorted
 }
 
-// sortRefs puts the replicas of a directory in order.
+// sortRefs puts the replicas of a directory in order. It has each partition only once.
 func sortRefs(refs []ref) {
-	slices.SortStableFunc(refs, func(a, b ref) int {
+	slices.SortFunc(refs, func(a, b ref) int {
 		if a.class != b.class {
 			return int(a.class - b.class)
 		}

@@ -119,6 +119,7 @@ func (r *runner) sizes() *usage.Workload {
 		}
 		return p
 	})}
+	w.Topics = slices.Grow(w.Topics, len(r.topics))
 	for _, t := range r.topics {
 		if t.internal() {
 			continue
