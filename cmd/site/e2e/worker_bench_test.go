@@ -68,7 +68,7 @@ func BenchmarkWorker(b *testing.B) {
 func benchmarkMeasuredTopics(b *testing.B) {
 	table, err := os.ReadFile(filepath.Join(repo, "app/internal/engine/testdata/measured-1000-topics.csv"))
 	require.NoError(b, err)
-	reportMedians(b, 1, func(s *site, p *tab) map[string]float64 {
+	reportMedians(b, 5, func(s *site, p *tab) map[string]float64 {
 		rows, err := csv.NewReader(bytes.NewReader(table)).ReadAll()
 		require.NoError(b, err)
 		p.load(s.url + planLink)
