@@ -26,10 +26,10 @@ type sumKey struct {
 	partitions string
 }
 
-// The limits are in bytes.
+// The limits are in bytes. They suffice for both levels of a change to 1,000 distinct topics.
 var (
-	recentReferences = memo.New(32<<20, func(_ int64, r reference) int { return r.bytes() })
-	recentSums       = memo.New(16<<20, func(k sumKey, sum []units.Bytes) int { return 200 + len(k.partitions) + 8*len(sum) })
+	recentReferences = memo.New(20<<20, func(_ int64, r reference) int { return r.bytes() })
+	recentSums       = memo.New(8<<20, func(k sumKey, sum []units.Bytes) int { return 200 + len(k.partitions) + 8*len(sum) })
 	lastReferenceID  atomic.Int64
 )
 
@@ -50,10 +50,12 @@ func (s partitionSizes) sumsFromSimilar() func(partitions []int32) []units.Bytes
 	}
 	sumInReference, sumOfDifferences := similar.sumsInTurn(), s.minus(similar.partitionSizes).sumsInTurn()
 	var key []byte
+	var pass memo.Pass
 	return func(partitions []int32) []units.Bytes {
 		key = appendSteps(key[:0], partitions)
 		sum := sumOfDifferences(partitions)
-		Add(sum, recentSums.Get(sumKey{similar.id, string(key)}, func() []units.Bytes { return sumInReference(partitions) }), 1)
+		remembered := recentSums.GetIn(&pass, sumKey{similar.id, string(key)}, func() ([]units.Bytes, bool) { return sumInReference(partitions), true })
+		Add(sum, remembered, 1)
 		return sum
 	}
 }
