@@ -22,7 +22,7 @@ func (e *Evaluation) sumsInTurn() func(partitions []int32) []units.Bytes {
 	for i := range e.Profiles {
 		sizes.series[i] = e.Profiles[i].series()
 	}
-	if len(e.Profiles) >= manyProfiles {
+	if len(e.Profiles) >= manyProfiles && sizes.bytes() <= referenceBytes {
 		return sizes.sumsFromSimilar()
 	}
 	return sizes.sumsInTurn()

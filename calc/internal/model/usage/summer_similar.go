@@ -26,9 +26,11 @@ type sumKey struct {
 	partitions string
 }
 
-// The limits are in bytes. They suffice for both levels of a change to 1,000 distinct topics.
+// referenceBytes limits the sizes of all references. It suffices for both levels of a change to 1,000 distinct topics.
+const referenceBytes = 20 << 20
+
 var (
-	recentReferences = memo.New(20<<20, func(_ int64, r reference) int { return r.bytes() })
+	recentReferences = memo.New(referenceBytes, func(_ int64, r reference) int { return r.bytes() })
 	recentSums       = memo.New(8<<20, func(k sumKey, sum []units.Bytes) int { return 200 + len(k.partitions) + 8*len(sum) })
 	lastReferenceID  atomic.Int64
 )
