@@ -52,6 +52,8 @@ func requests(t *testing.T) map[string]request {
 		"a plan":          {input("brokers=4 survive=broker horizon=8d", distinctTopics(6)...), these(answer.Size{})},
 		"a changed plan": {input("", inventory.Source{Name: "plan.json", Data: changeOfOrders("", "topic.produce=2MB/s retention.ms=12d").Encode()}),
 			these(answer.Cluster{}, answer.Size{For: "disk"})},
+		"a remembered today": {answer.Input{Files: []inventory.Source{{Name: "plan.json", Data: changeOfOrders("", "retention.ms=12d").Encode()}}, ReadOnlyInventory: true},
+			these(answer.Cluster{}, answer.Size{For: "disk"})},
 		"a pull request": {input("topic.produce=5MB/s brokers=3 disk=500GB"),
 			these(answer.Diff{Before: []inventory.Source{manifest("86400000")}, After: []inventory.Source{manifest("604800000")}})},
 		"a snapshot": {input("", sourcesOf(t, "../../docs/examples/snapshot.json")...),

@@ -48,6 +48,9 @@ func (f *Filed) Lend() {
 // KeepAlways makes [Filed.Lend] do nothing, because the program has promised not to edit the inventory. Call it before f is shared.
 func (f *Filed) KeepAlways() { f.isKept = true }
 
+// IsKept reports whether [Filed.KeepAlways] was called. f may be nil.
+func (f *Filed) IsKept() bool { return f != nil && f.isKept }
+
 // IsLent reports whether [Filed.Lend] was called. f may be nil.
 func (f *Filed) IsLent() bool { return f != nil && f.isLent.Load() }
 

@@ -97,7 +97,7 @@ func (s *Scenario) PlannedChange() (before, after *Scenario) {
 	in = in.WithDocument(p.before)
 	in.plan = nil
 	in.Document.Topics = append(in.Document.Topics, deletedFromFiles(in)...)
-	before = Load(in)
+	before = Load(in).recognized()
 	return before, s.Edited(func(in *Input) {
 		in.newRows = p.newRows
 		in.notePlannedDirs(before)

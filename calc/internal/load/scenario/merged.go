@@ -42,7 +42,7 @@ func (s *Scenario) mergeOrTake(settings []core.Pair, o cluster.Options) *cluster
 
 // EditInPlace prepares a scenario for a caller that changes its settings or its inventory. It then keeps no merge, which would be outdated.
 func (s *Scenario) EditInPlace() {
-	s.filed, s.merged = nil, byView[func() *cluster.Merged]{}
+	s.filed, s.merged, s.identity = nil, byView[func() *cluster.Merged]{}, ""
 }
 
 // Filed returns the merged files, which the scenario shares with its variants.

@@ -186,20 +186,19 @@ func (l *linkInput) with(settings, defaults []core.Pair) *linkInput {
 		}
 	}
 	d, _ = overridden(d, settings)
-	changed := &linkInput{settings: d.Cluster}
+	var topics []link.FurtherTopic
 	for _, row := range d.Topics {
-		changed.topics = append(changed.topics, link.FurtherTopic{Name: row.Name, Settings: row.Settings, Origins: row.Origins})
+		topics = append(topics, link.FurtherTopic{Name: row.Name, Settings: row.Settings, Origins: row.Origins})
 	}
-	return &linkInput{settings: l.settings, options: l.options, topics: l.topics, changed: changed}
+	own := *l
+	own.changed = newLinkInput(d.Cluster, nil, topics)
+	return &own
 }
 
-// topic returns the first topic with a name, or an empty one.
+// topic returns the topic with a name, or an empty one.
 func (l *linkInput) topic(name string) link.FurtherTopic {
-	l.indexed.Do(func() {
-		l.byName = make(map[string]link.FurtherTopic, len(l.topics))
-		for _, t := range slices.Backward(l.topics) {
-			l.byName[t.Name] = t
-		}
-	})
-	return l.byName[name]
+	if i, isListed := l.firstNamed[name]; isListed {
+		return l.topics[i]
+	}
+	return link.FurtherTopic{}
 }

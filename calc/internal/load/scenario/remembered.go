@@ -1,0 +1,93 @@
+package scenario
+
+import (
+	"fmt"
+	"reflect"
+	"sync/atomic"
+
+	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+)
+
+// This file remembers the work on today's side of a plan, which stays the same while the user edits the change.
+
+// Identity is shared by scenarios with the same input. The zero Identity matches none, and [Load] returns that, so an edit can only
+// lose remembered work.
+type Identity string
+
+// The tables have the last plan's side of today, and the results that one comparison with it needs.
+var (
+	lastToday    = memo.New(1, func(Identity, *Scenario) int { return 1 })
+	recentWork   = memo.New(8, func(Identity, any) int { return 1 })
+	lastIdentity atomic.Int64
+)
+
+// Remember returns a result that depends only on what an identity stands for. Nobody may change it. calculate is as in
+// [memo.Table.GetComplete].
+func Remember[T any](identity Identity, calculate func() (result T, isComplete bool)) T {
+	if identity == "" {
+		result, _ := calculate()
+		return result
+	}
+	return recentWork.GetComplete(identity, func() (any, bool) { return calculate() }).(T)
+}
+
+// Identity is zero unless the scenario is today's side of a plan, or a [Scenario.Variant] of that.
+func (s *Scenario) Identity() Identity { return s.identity }
+
+// With returns the identity of something that depends only on this one and on some plain values.
+func (id Identity) With(values ...any) Identity {
+	if id == "" {
+		return ""
+	}
+	return id + Identity(fmt.Sprintf(" %#v", values))
+}
+
+// Variant is [Scenario.Edited] for an edit that is always the same for its name, so that the work on the result can be remembered.
+func (s *Scenario) Variant(name string, edit func(*Input)) *Scenario {
+	return s.Edited(edit).identified(s.identity.With("variant", name))
+}
+
+// recognized gives a newly loaded side of today the identity of the last one with the same input, or else a new one.
+func (s *Scenario) recognized() *Scenario {
+	if !s.filed.IsKept() { // a Go program may edit the inventory
+		return s
+	}
+	own := s.values()
+	known, isFound := lastToday.Find(own.hasValuesOf)
+	if !isFound {
+		own.identity = Identity(fmt.Sprint(lastIdentity.Add(1)))
+		known = lastToday.Get(own.identity, func() *Scenario { return own })
+	}
+	return s.identified(known.identity)
+}
+
+// values returns a copy of a scenario without its caches, and without the functions that every request brings anew.
+func (s *Scenario) values() *Scenario {
+	own := *s
+	own.Read, own.Forecast, own.split, own.cache, own.filed = nil, nil, nil, nil, nil
+	own.merges, own.today, own.bareListing = merges{}, nil, nil
+	return &own
+}
+
+// hasValuesOf compares two results of [Scenario.values]. It covers every field, also a future one, and no function equals another.
+func (s *Scenario) hasValuesOf(known *Scenario) bool {
+	other := *known
+	other.identity = s.identity
+	hasSameFiles := len(s.Files) == 0 || s.Inventory == other.Inventory
+	return hasSameFiles && reflect.DeepEqual(s, &other)
+}
+
+// merges are what a scenario merges on demand.
+type merges struct {
+	sizes  byView[map[string]*measured.Size] // see [Scenario.measuredSizes]
+	merged byView[func() *cluster.Merged]    // see [Scenario.mergeAll]
+}
+
+// identified gives a newly loaded scenario an identity, and the merges of an earlier one that had it.
+func (s *Scenario) identified(identity Identity) *Scenario {
+	s.identity = identity
+	s.merges = Remember(identity.With("merges"), func() (merges, bool) { return s.merges, true })
+	return s
+}
