@@ -16,6 +16,10 @@ import (
 // lose remembered work.
 type Identity string
 
+// mostRememberedValues limits the settings and the measured replicas of a side of today. The work on a snapshot of that size takes about
+// 150 MB, and a larger one needs that memory for its answer.
+const mostRememberedValues = 30_000
+
 // The tables have the last plan's side of today, and the results that one comparison with it needs.
 var (
 	lastToday    = memo.New(1, func(Identity, *Scenario) int { return 1 })
@@ -52,6 +56,9 @@ func (s *Scenario) Variant(name string, edit func(*Input)) *Scenario {
 // recognized gives a newly loaded side of today the identity of the last one with the same input, or else a new one.
 func (s *Scenario) recognized() *Scenario {
 	if !s.filed.IsKept() { // a Go program may edit the inventory
+		return s
+	}
+	if len(s.Settings)+len(s.Inventory.Sizes) > mostRememberedValues {
 		return s
 	}
 	own := s.values()
