@@ -1,9 +1,6 @@
 package sim
 
-import (
-	"cmp"
-	"slices"
-)
+import "sort"
 
 // Files holds the lengths of the files with one base offset; −1 for a file that does not exist.
 type Files struct {
@@ -199,9 +196,9 @@ func (l *log) directory(first, last int) (d Directory) {
 		s := &c.unswapped
 		d.Cleaned = []Files{{s.base, s.logFile(), s.indexFile(), s.timesFile(), noFile, noFile}}
 	}
-	byBase := func(a, b Files) int { return cmp.Compare(a.Base, b.Base) }
-	slices.SortStableFunc(d.Segments, byBase)
-	slices.SortStableFunc(d.Deleted, byBase)
+	for _, files := range [][]Files{d.Segments, d.Deleted} {
+		sort.SliceStable(files, func(i, k int) bool { return files[i].Base < files[k].Base })
+	}
 	return d
 }
 

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
@@ -656,7 +657,7 @@ func (s *Simulation) continueRun(which int, limit Millis, alone bool) {
 // and removals, each by base offset. Events before the last start stay in front of it.
 func (s *Simulation) sortEvents() {
 	if events := s.log.events[s.sorted:]; len(events) > 1 && !inOrder(events) {
-		slices.SortStableFunc(events, func(a, b Event) int { return compareEvents(&a, &b) })
+		sort.SliceStable(events, func(i, k int) bool { return compareEvents(&events[i], &events[k]) < 0 })
 	}
 	s.sorted = len(s.log.events)
 }

@@ -300,9 +300,9 @@ func byDir(refs []ref, dirs int) []ref {
 	return sorted
 }
 
-// sortRefs puts the replicas of a directory in order. It has each partition only once.
+// sortRefs puts the replicas of a directory in order.
 func sortRefs(refs []ref) {
-	slices.SortFunc(refs, func(a, b ref) int {
+	stable.Sort(refs, func(a, b ref) int {
 		if a.class != b.class {
 			return int(a.class - b.class)
 		}

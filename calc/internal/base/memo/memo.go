@@ -27,7 +27,8 @@ type entry[K, V any] struct {
 // tables has every [Table].
 var tables []interface{ clear() }
 
-// New returns a table for a package-level variable. The sizes of its entries add up to at most limit.
+// New returns a table for a package-level variable. The sizes of its entries add up to at most limit. Tables from strings to pointers
+// share their code, and any other adds some kilobytes to the page's download.
 func New[K comparable, V any](limit int, sizeOf func(K, V) int) *Table[K, V] {
 	t := &Table[K, V]{limit: limit, sizeOf: sizeOf, entries: map[K]*list.Element{}}
 	tables = append(tables, t)

@@ -23,7 +23,7 @@ const mostRememberedValues = 30_000
 // The tables have the last plan's side of today, and the results that one comparison with it needs.
 var (
 	lastToday    = memo.New(1, func(Identity, *Scenario) int { return 1 })
-	recentWork   = memo.New(8, func(Identity, any) int { return 1 })
+	recentWork   = memo.New(8, func(Identity, *any) int { return 1 })
 	lastIdentity atomic.Int64
 )
 
@@ -34,7 +34,11 @@ func Remember[T any](identity Identity, calculate func() (result T, isComplete b
 		result, _ := calculate()
 		return result
 	}
-	return recentWork.GetComplete(identity, func() (any, bool) { return calculate() }).(T)
+	work := recentWork.GetComplete(identity, func() (*any, bool) {
+		result, isComplete := calculate()
+		return new(any(result)), isComplete
+	})
+	return (*work).(T)
 }
 
 // Identity is zero unless the scenario is today's side of a plan, or a [Scenario.Variant] of that.
@@ -95,6 +99,6 @@ type merges struct {
 // identified gives a newly loaded scenario an identity, and the merges of an earlier one that had it.
 func (s *Scenario) identified(identity Identity) *Scenario {
 	s.identity = identity
-	s.merges = Remember(identity.With("merges"), func() (merges, bool) { return s.merges, true })
+	s.merges = *Remember(identity.With("merges"), func() (*merges, bool) { return new(s.merges), true })
 	return s
 }

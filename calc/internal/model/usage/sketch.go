@@ -1,8 +1,8 @@
 package usage
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 	"sync"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -78,7 +78,7 @@ func (p *Placement) newController() *controller {
 	for i := range p.Brokers {
 		c.byRank = append(c.byRank, uint16(i))
 	}
-	slices.SortFunc(c.byRank, func(a, b uint16) int { return cmp.Compare(p.Brokers[a].ID, p.Brokers[b].ID) })
+	sort.Slice(c.byRank, func(i, k int) bool { return p.Brokers[c.byRank[i]].ID < p.Brokers[c.byRank[k]].ID })
 	brokers := make([]striped.Broker, len(c.byRank))
 	for rank, i := range c.byRank {
 		b := &p.Brokers[i]

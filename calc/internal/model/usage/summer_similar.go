@@ -2,6 +2,7 @@ package usage
 
 import (
 	"encoding/binary"
+	"strconv"
 	"sync/atomic"
 
 	"github.com/partsize/partsize/calc/internal/base/memo"
@@ -17,21 +18,15 @@ const manyProfiles = 200
 // reference is a workload whose sums are remembered.
 type reference struct {
 	partitionSizes
-	id int64 // it stands for the reference in a key, which must not keep the series in memory
-}
-
-// sumKey identifies the sum of some partitions of a reference.
-type sumKey struct {
-	reference  int64
-	partitions string
+	id string // it stands for the reference in a key, which must not keep the series in memory
 }
 
 // referenceBytes limits the sizes of all references. It suffices for both levels of a change to 1,000 distinct topics.
 const referenceBytes = 20 << 20
 
 var (
-	recentReferences = memo.New(referenceBytes, func(_ int64, r reference) int { return r.bytes() })
-	recentSums       = memo.New(8<<20, func(k sumKey, sum []units.Bytes) int { return 200 + len(k.partitions) + 8*len(sum) })
+	recentReferences = memo.New(referenceBytes, func(_ string, r *reference) int { return r.bytes() })
+	recentSums       = memo.New(8<<20, func(key string, sum *Series) int { return 200 + len(key) + 8*len(*sum) }) // by reference and partitions
 	lastReferenceID  atomic.Int64
 )
 
@@ -45,19 +40,19 @@ func (s partitionSizes) bytes() int {
 
 // sumsFromSimilar is [partitionSizes.sumsInTurn] with remembered sums.
 func (s partitionSizes) sumsFromSimilar() func(partitions []int32) []units.Bytes {
-	similar, isFound := recentReferences.Find(func(r reference) bool { return s.isSimilarTo(r.partitionSizes) })
+	similar, isFound := recentReferences.Find(func(r *reference) bool { return s.isSimilarTo(r.partitionSizes) })
 	if !isFound {
-		id := lastReferenceID.Add(1)
-		similar = recentReferences.Get(id, func() reference { return reference{s, id} })
+		id := strconv.FormatInt(lastReferenceID.Add(1), 10) + ":"
+		similar = recentReferences.Get(id, func() *reference { return &reference{s, id} })
 	}
 	sumInReference, sumOfDifferences := similar.sumsInTurn(), s.minus(similar.partitionSizes).sumsInTurn()
 	var key []byte
 	var pass memo.Pass
 	return func(partitions []int32) []units.Bytes {
-		key = appendSteps(key[:0], partitions)
+		key = appendSteps(append(key[:0], similar.id...), partitions)
 		sum := sumOfDifferences(partitions)
-		remembered := recentSums.GetIn(&pass, sumKey{similar.id, string(key)}, func() ([]units.Bytes, bool) { return sumInReference(partitions), true })
-		Add(sum, remembered, 1)
+		remembered := recentSums.GetIn(&pass, string(key), func() (*Series, bool) { return new(Series(sumInReference(partitions))), true })
+		Add(sum, *remembered, 1)
 		return sum
 	}
 }

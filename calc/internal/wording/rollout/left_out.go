@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/placement"
@@ -68,7 +69,7 @@ func partitionCounts(partitions []placement.Partition) string {
 	for _, p := range partitions {
 		counts[p.Topic]++
 	}
-	topics := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) })
+	topics := stable.Sorted(slices.Collect(maps.Keys(counts)), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) })
 	var parts []string
 	rest := len(partitions)
 	for i, topic := range topics {
