@@ -4,6 +4,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -17,7 +18,7 @@ type PossibleEnd struct {
 
 // PossibleEndOf returns the end of a daily growth of some disks, if today's logs may be younger than their retention time. ok is false if
 // they are not, or if a throughput or an age shows it.
-func (d *Description) PossibleEndOf(daily units.Bytes, disks int) (end PossibleEnd, ok bool) {
+func (d *Description) PossibleEndOf(daily usage.DailyGrowth, disks int) (end PossibleEnd, ok bool) {
 	today := beforeChange(d)
 	if today.usageSetting.Key == "" || PartsOfGrowth(d).Endless > 0 {
 		return end, false

@@ -6,8 +6,8 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file decides whether disk.growth has a level of today to start from.
@@ -35,7 +35,7 @@ func (s *Scenario) MayBeFillingUp(svc *Service, d *cluster.Description) bool {
 }
 
 // CountedGrowth returns disk.growth, or 0 if the service has no disks to fill, or if nothing says how full they are today.
-func (s *Scenario) CountedGrowth(svc *Service, d *cluster.Description) units.Bytes {
+func (s *Scenario) CountedGrowth(svc *Service, d *cluster.Description) usage.DailyGrowth {
 	if s.Goals.Growth == 0 || !svc.HasDisks() || s.MayBeFillingUp(svc, d) {
 		return 0
 	}

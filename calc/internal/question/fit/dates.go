@@ -15,23 +15,30 @@ func (c *Cluster) Dates() brief.Dates {
 	if c.Worst.Size == 0 || cluster.KeysAssumed(c.result) {
 		return brief.Dates{}
 	}
-	full, above := units.Never, units.Never
+	full := units.Never
 	if c.growth != nil {
-		dates := c.growthDates()
-		full, above = dates.Full, dates.Above.At
-	} else {
-		for _, disk := range o.disks {
-			above = min(above, c.passesLimit(disk, c.result.Span))
-		}
+		full = c.growthDates().Full
 	}
 	if o.end != nil {
 		full = o.end.At
 	}
-	dates := datesOf(full, above, c.HoldsUntil() > 0 || c.Fails())
+	dates := datesOf(full, c.aboveAt(), c.HoldsUntil() > 0 || c.Fails())
 	if c.Baseline != nil && c.growth == nil {
 		dates = c.fromToday().dated(dates)
 	}
 	return dates
+}
+
+// aboveAt returns when the first disk passes the usage limit in normal operation, or Never.
+func (c *Cluster) aboveAt() units.Millis {
+	if c.growth != nil {
+		return c.growth.aboveAt
+	}
+	above := units.Never
+	for _, disk := range c.outlook.disks {
+		above = min(above, c.passesLimit(disk, c.result.Span))
+	}
+	return above
 }
 
 // dates is [Cluster.Dates] for a topic. before is its baseline, or nil.

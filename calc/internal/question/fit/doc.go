@@ -4,12 +4,12 @@
 // # Files
 //
 //   - The verdict is in fit.go. topic.go, cluster.go and service*.go apply it to one topic, a cluster and a managed service.
-//   - outlook.go calculates when and why the disks of a cluster reach their end. Headlines, rows, curves and fixes read that.
+//   - outlook.go has a usage.Future for each disk of a cluster, and says when and why they reach their end. Headlines, rows, curves and fixes read that.
 //     A single topic, a service's own check, and packages diff and solver calculate their dates themselves.
 //     autoscaling.go adds the sizes that the disks reach, and autoscaling_fixes.go the fixes that go with them.
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
 //     fix_price.go has the price of a suggestion.
-//   - A comparison starts in compare.go or compare_cluster.go. transition.go and course.go follow its disks, and change_cause.go,
+//   - A comparison starts in compare.go or compare_cluster.go. transition.go and course*.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes, and change_data.go what is freed
 //     and copied. change_rows.go and change_instance.go leave out a rise that never ends.
 //   - Lost records are listed in shortened.go. change_effect.go says when a change is shown to delete none, and harmless_limit.go when a

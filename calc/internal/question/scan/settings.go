@@ -82,7 +82,7 @@ func UnusedTraffic(settings []core.Pair, next gap.Next) []gap.Gap {
 func (m *model) readSettings() (problems []error) {
 	m.horizon = estimate.DefaultHorizon
 	m.own = map[string][]core.Pair{}
-	m.growth = m.in.Goals.Growth
+	m.growth = m.in.Goals.Growth.InADay()
 	for _, p := range m.in.Settings {
 		topic, key, isNamed := names.CutTopic(p.Key)
 		refuse := func(problem, hint string) {

@@ -10,7 +10,7 @@ import (
 // runningInstanceLines returns the sum for a running instance, whose storage and growth are those of all its brokers together.
 func (s *solver) runningInstanceLines(r *Solution, a *attempt, topics int) []Line {
 	c, limit := *r.instance, brief.Limit(s.maxUsage())
-	needed := s.units.Up(limit.Disk(c.level()))
+	needed := s.units.Up(limit.Disk(c.Future().Level()))
 	sum := &format.Sum{Unit: s.units.UnitFor(needed)}
 	lines := s.topicLines(s.sum(r, a), sum, topics)
 	lines = append(lines, s.loadLines(s.sum(r, a), sum)...)

@@ -46,7 +46,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		storage.Disks = a.placement.WithDisk(s.printedDisk(a)).Capacity()
 	} else if policy := a.placement.Autoscaling; policy != nil {
 		storage.Disks = a.placement.WithDisk(policy.Start).Capacity()
-		storage.Enlarged = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].level()))).Capacity()
+		storage.Enlarged = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].Future().Level()))).Capacity()
 	} else if s.finalDirs != nil { // steps add or remove disks
 		storage.Disks = s.disksOf(a).capacity
 	}
