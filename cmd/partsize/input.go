@@ -72,6 +72,17 @@ func sameService(a, b string) bool {
 	return a == b || first != nil && first == second
 }
 
+// repeated returns some arguments with the flags that another command needs for the same input.
+func (f *inputFlags) repeated(args []string) []string {
+	all := slices.Concat([]string(f.configs), args)
+	for _, name := range []string{"service", "series", "series-scope"} {
+		if set := f.flags.Lookup(name); set != nil && set.Value.String() != "" {
+			all = append(all, "--"+name, set.Value.String())
+		}
+	}
+	return all
+}
+
 // input opens the files among a command's arguments, and collects its settings.
 func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	f.folder = t.folder
@@ -86,6 +97,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 	if f.horizon != "" {
 		args = append([]string{"horizon=" + f.horizon}, args...)
 	}
+	t.arguments = f.repeated(args)
 	var names []string
 	in.Settings, names = t.folder.splitArguments(args)
 	t.refuseAmbiguous(&in)

@@ -26,6 +26,8 @@ type terminal struct {
 
 	keepsKeys       bool // the user has typed a key in place of its usual name, so messages do the same
 	details, strict bool // the flags of a question
+
+	arguments []string // those that describe the input, for a printed command
 }
 
 // errFindings is returned by a command that ran to the end and whose check failed.

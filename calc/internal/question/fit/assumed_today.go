@@ -30,6 +30,10 @@ func (f FromToday) addNeeds(d *brief.Draft) {
 		const where = "before --with, as it is today"
 		entry := brief.Entry{Rank: brief.Doubt}
 		switch {
+		case canWorsen && need.OfActiveSegments:
+			g.About, g.Small, g.If = gap.Usage, true, "if there are few partitions"
+			d.Gaps = append(d.Gaps, g)
+			continue
 		case canWorsen:
 			entry.Despite = []brief.Open{{Gap: g, Tells: where}}
 			if _, isBound := d.Answer().Holds.Fact.(brief.Usage); isBound { // another value can lower the level too

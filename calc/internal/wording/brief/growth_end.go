@@ -44,19 +44,3 @@ func (e IfGrowthEnds) Phrase(w Words) Phrase {
 	}
 	return w.Say("%s, and disks of %s are enough", ends, format.Disk(w.Units, e.Enough))
 }
-
-// OtherSource is the date that holds if the growth does not end.
-type OtherSource struct {
-	Disk Fullest
-	FullAt
-	IsYoung bool // it also holds if today's retention does not work
-}
-
-// Phrase returns the sentence.
-func (o OtherSource) Phrase(w Words) Phrase {
-	fills := FillsUp{Disk: o.Disk, FullAt: o.FullAt}
-	if o.IsYoung {
-		return w.Say("if the retention does not work, or the growth has another source, %s", fills)
-	}
-	return w.Say("if the growth has another source than the logs, %s", fills)
-}
