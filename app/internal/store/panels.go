@@ -99,6 +99,14 @@ func IsAsking[T any](s *Store, panel view.Panel[T]) bool {
 	return e != nil && e.sent
 }
 
+// answerAbout returns the data of a panel if that is about a version of a plan, and nil otherwise.
+func answerAbout[T any](s *Store, panel view.Panel[T], plan *view.Document) *T {
+	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e == nil || e.pending || e.err != "" || e.request.Plan != plan {
+		return nil
+	}
+	return latest(s, panel)
+}
+
 // Cancel abandons a panel's request before the next render would. [Use] sends it again.
 func Cancel[T any](s *Store, panel view.Panel[T]) {
 	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e != nil {
@@ -236,8 +244,9 @@ func (s *Store) Status() []view.Notice {
 			return []view.Notice{view.Noticef(view.Error, "The simulation failed: %s. Your input is unchanged.", e.err).
 				With(view.Action{Label: "Try again", Act: view.ActResume})}
 		case e.progress > 0 && !e.request.Background:
-			return []view.Notice{view.Noticef(view.Progress, "%s", view.ProgressText("Simulating…", e.progress/10)).
-				With(view.Action{Label: "Stop", Act: view.ActStop})}
+			n := view.Noticef(view.Progress, "%s", view.ProgressText("Simulating…", e.progress/10))
+			n.ID = "simulating" // beside an answer, it floats, so that nothing moves
+			return []view.Notice{n.With(view.Action{Label: "Stop", Act: view.ActStop})}
 		}
 	}
 	return nil

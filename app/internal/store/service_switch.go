@@ -76,7 +76,7 @@ func (s *Store) runPartitionOn(service, servicePlan string) {
 	}
 	if s.differsFrom(state) {
 		s.remember("")
-		s.State, s.aside, s.Edited = state, aside, true
+		s.State, s.aside, s.Edited = s.followingPlan(state), aside, true
 		s.validate()
 	}
 }

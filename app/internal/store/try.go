@@ -55,7 +55,7 @@ func (s *Store) changesOf(fix view.Pairs) (changes view.Pairs, ok bool) {
 func (s *Store) setTried(gesture string, changes view.Pairs) {
 	if state := s.With(link.Try, link.Encode(changes)); s.differsFrom(state) {
 		s.remember(gesture)
-		s.State, s.Edited = s.followingTiering(state), true
+		s.State, s.Edited = s.followingPlan(state), true
 		s.validate()
 	}
 }

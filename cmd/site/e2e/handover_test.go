@@ -35,6 +35,32 @@ func TestLogFollowsThePlan(t *testing.T) {
 	p.waitText("#sentence", "At risk")
 }
 
+func TestForwardShowsTheLogOfTheEditedTopic(t *testing.T) {
+	journey(t)
+	const metadata = "rlmm.config.remote.log.metadata.topic.retention.ms"
+	p := visit(t, "#v=1&view=sizing&for=fit&brokers=3&disk=1TB&"+metadata+"=60d"+
+		"&topic.name=orders&partitions=3&replication.factor=3&topic.produce=6KiB/s&retention.ms=30d&remote.storage.enable=true&local.retention.ms=1d"+
+		"&more.topics=audit,3,3,6KiB/s,,retention.ms=20d remote.storage.enable=true local.retention.ms=1d")
+	p.click("[data-topic=orders] .log-link")
+	p.waitText("#sentence", "is safe")
+
+	p.run(`history.back()`)
+	p.waitValue(cell(0, "retention.ms"), "30d")
+	p.set(cell(0, "retention.ms"), "90d")
+	p.waitText("#sentence", "At risk")
+	p.waitLink("retention.ms=90d")
+	p.run(`history.forward()`)
+	p.waitFor("#way-back")
+	p.waitText("#sentence", "At risk")
+	p.waitValue(field("retention.ms"), "90d")
+
+	p.set(field("retention.ms"), "40d")
+	p.waitText("#sentence", "is safe")
+	p.click("#notices [data-act=apply-log]")
+	p.waitFor("main.plan")
+	p.waitValue(cell(0, "retention.ms"), "40d")
+}
+
 func TestPicturesHaveTheFiguresOfTheirWords(t *testing.T) {
 	detail(t)
 	t.Run("autoscaling", func(t *testing.T) {

@@ -74,5 +74,5 @@ func TestGuardsTheMenuOfTopicsKeepsTheMetadataRetention(t *testing.T) {
 	assert.True(t, v.risksMetadata())
 
 	v.goTo(v.PlanAddress()).openLog(1)
-	assert.Equal(t, "100d", v.Text(view.MetadataRetention), "a log is a copy")
+	assert.Equal(t, "100d", v.Text(view.MetadataRetention), "a log opens with the values of the plan")
 }

@@ -1,0 +1,127 @@
+package store
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// This file tells what the user has typed in the log of a plan's topic from the plan's own values.
+//
+// An edit is a setting or an option with its new text, which is empty if the user has cleared it. Its key starts with triedEdit for
+// the column Try, and with the name and a colon for another topic. Addresses store edits, so both forms are permanent.
+
+const (
+	triedEdit  = "try/"  //text:no
+	triedUnset = "unset" // the value of a trial that unsets its key
+)
+
+// logEdits returns the edits of the open log. It is nil unless that belongs to a plan.
+func (s *Store) logEdits() view.Pairs {
+	if !s.showsPlannedTopic() {
+		return nil
+	}
+	edits := s.Topic.editsIn(s.State)
+	if s.awaitsPlan() { // an edit may equal a value that the plan is about to replace
+		return slices.Concat(edits, s.Topic.edits.Without(keysOf(edits)...))
+	}
+	return edits
+}
+
+func keysOf(pairs view.Pairs) (keys []string) {
+	for _, p := range pairs {
+		keys = append(keys, p.Key)
+	}
+	return keys
+}
+
+// editsIn returns the edits that turn the plan's log into another state.
+func (l plannedLog) editsIn(log link.State) view.Pairs {
+	edits := differences(editable(l.planned), editable(log))
+	if log.Options.Get(link.MoreTopics) == l.planned.Options.Get(link.MoreTopics) {
+		return edits
+	}
+	planned := map[string]view.Pairs{}
+	for _, t := range link.FurtherTopics(l.planned.Options) {
+		planned[t.Name] = t.Settings
+	}
+	for _, t := range link.FurtherTopics(log.Options) { // a fix may change them
+		if was, isPlanned := planned[t.Name]; isPlanned || t.Name == core.MetadataTopicName {
+			for _, p := range differences(was, t.Settings) {
+				edits = append(edits, view.Pair{Key: t.Name + ":" + p.Key, Value: p.Value})
+			}
+		}
+	}
+	return edits
+}
+
+// editable returns the values of a log's main topic, under the keys of their edits.
+func editable(log link.State) view.Pairs {
+	all := slices.Concat(log.Options.Without(link.MoreTopics, link.Try).Without(link.PasteKeys...), log.Entered())
+	for _, p := range view.Tried(log.Options) {
+		if p.Value == "" {
+			p.Value = triedUnset
+		}
+		all = append(all, view.Pair{Key: triedEdit + p.Key, Value: p.Value})
+	}
+	return all
+}
+
+func withEdits(log link.State, edits view.Pairs) link.State {
+	tried := view.Tried(log.Options)
+	for _, p := range edits {
+		switch key, isTried := strings.CutPrefix(p.Key, triedEdit); {
+		case isTried && p.Value == triedUnset:
+			tried = append(tried.Without(key), view.Pair{Key: key})
+		case isTried:
+			tried = tried.With(key, p.Value)
+		case link.IsOption(key):
+			log = log.With(key, p.Value)
+		default:
+			log = with(log, key, p.Value)
+		}
+	}
+	return log.With(link.Try, link.Encode(tried))
+}
+
+// splitEditsFor separates the edits of the open log that apply to that of another topic too, and gives them their keys there.
+func (s *Store) splitEditsFor(topic string) (shared, own view.Pairs) {
+	metadataKeyIn := func(topic string) string {
+		if topic == core.MetadataTopicName {
+			return "retention.ms"
+		}
+		return view.MetadataRetention
+	}
+	for _, p := range s.logEdits() {
+		if column, isMetadata := strings.CutSuffix(p.Key, metadataKeyIn(s.Topic.Name)); isMetadata && (column == "" || column == triedEdit) {
+			shared = append(shared, view.Pair{Key: column + metadataKeyIn(topic), Value: p.Value})
+		} else {
+			own = append(own, p)
+		}
+	}
+	return shared, own
+}
+
+// edit is the key of an edit, in its parts.
+type edit struct {
+	topic, key string // topic is "" for that of the log
+	isTried    bool
+}
+
+func parseEdit(text string) (e edit) {
+	if e.key, e.isTried = strings.CutPrefix(text, triedEdit); strings.Contains(e.key, ":") {
+		e.topic, e.key, _ = strings.Cut(e.key, ":")
+	}
+	return e
+}
+
+// forPlan returns the edits that a plan has a field for. The others only choose what the log shows.
+func forPlan(edits view.Pairs) view.Pairs {
+	return slices.DeleteFunc(slices.Clone(edits), func(p view.Pair) bool {
+		key := parseEdit(p.Key).key
+		return key == view.NameKey || !IsSetting(key) && !slices.Contains(link.InstanceKeys, key)
+	})
+}
