@@ -29,6 +29,7 @@ type Layout struct {
 	Result    *view.Result // nil until there is one
 	Leading   *view.Result // what the headline shows, if that can differ from Result
 	Outdated  bool         // Result is for earlier input
+	IsExample bool         // the headline says that it is about an example
 	Top, Rest []any
 	Form      Node
 }

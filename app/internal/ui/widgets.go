@@ -83,7 +83,7 @@ func Verdict(level view.Level, text string) Node { return El("span.verdict", Ico
 
 // Notice draws a notice as a line.
 func Notice(n view.Notice) Node {
-	return El("p.notice."+string(n.Level), El("span", n.Text), Buttons(".bare", n.Actions))
+	return El("p.notice."+string(n.Level), Attrs{"data-notice", n.ID}, El("span", n.Text), Buttons(".bare", n.Actions))
 }
 
 // Finding draws a notice with its title, details, actions and sources.

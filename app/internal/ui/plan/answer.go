@@ -69,8 +69,17 @@ func (v *View) fixButtons() any {
 	fixes, trying := v.offeredFixes(), v.isTrying()
 	return ui.When(len(fixes) > 0, ui.El("div#fixes", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
 		return ui.El("li.fix", ui.Button("", fix, "aria-pressed", ui.Bool(trying && fix.Value == v.tried.value), "aria-disabled", ui.If(!v.canFix(), "true")),
-			ui.El("span", ui.When(fix.Caution != "", ui.El("span.caution", ui.Icon(view.Warning), fix.Caution)), " ", strings.ReplaceAll(fix.Effect, " %", "\u00a0%")))
+			fixEffect(fix))
 	}))))
+}
+
+// fixEffect draws the caution and the effect of a fix as two statements.
+func fixEffect(fix view.Action) ui.Node {
+	caution, effect := fix.Caution, strings.ReplaceAll(fix.Effect, " %", "\u00a0%")
+	if caution != "" && effect != "" {
+		caution, effect = caution+".", view.Capitalize(effect)
+	}
+	return ui.El("span", ui.When(caution != "", ui.El("span.caution", ui.Icon(view.Warning), caution)), " ", effect)
 }
 
 // leadingFixes draws the fixes of a new cluster, whose sum would push them off the first screen if they followed the picture.

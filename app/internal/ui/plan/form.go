@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
@@ -130,7 +132,7 @@ func (v *View) horizon() field {
 
 // prices returns the fields for the monthly prices of the disks and of a broker.
 func (v *View) prices() []field {
-	disk, broker := v.option(link.DiskPrice, "Price, GiB-month", none), v.option(link.BrokerPrice, "Broker price", none)
+	disk, broker := v.option(link.DiskPrice, "Price per GiB-month", none), v.option(link.BrokerPrice, "Broker price", none)
 	disk.Hint, broker.Hint = "such as 0.08 USD", "per month, without its disks"
 	if v.scope() != view.BrokerStorage && broker.Text == "" {
 		return []field{disk}
@@ -179,6 +181,16 @@ func (v *View) otherFields() (fields []field) {
 	return append(fields, setting("kafka.version", "Kafka version"))
 }
 
+// withSpacedCurrency returns a text such as 0.08EUR as 0.08 EUR.
+func withSpacedCurrency(text string) string {
+	const codeLength = 3
+	amount := strings.TrimRightFunc(text, unicode.IsUpper)
+	if _, err := strconv.ParseFloat(amount, 64); err != nil || len(text)-len(amount) != codeLength {
+		return text
+	}
+	return amount + " " + text[len(amount):]
+}
+
 // otherSettings draws the fold with everything that has no field above it. Closed, it lists what is entered.
 func (v *View) otherSettings() ui.Node {
 	p := v.page
@@ -187,7 +199,7 @@ func (v *View) otherSettings() ui.Node {
 	var entered []string
 	for _, f := range append(slices.Clip(fields), overrides) {
 		if opens = opens || f.Problem != ""; f.Text != "" {
-			entered = append(entered, f.Label+": "+f.Text)
+			entered = append(entered, f.Label+": "+withSpacedCurrency(f.Text))
 		}
 	}
 	v.unfoldOthers(opens)

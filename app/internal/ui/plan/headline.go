@@ -23,7 +23,7 @@ func (v *View) headlineSection() ui.Node {
 	if p.Embed == nil && v.change == nil {
 		questions = v.questions()
 	}
-	example := ui.When(len(v.example) > 0 && !a.Incomplete, ui.El("span#is-example", "Example: "))
+	example := ui.When(v.answersExample(), ui.El("span#is-example", "Example: "))
 	var missing any
 	if a.Missing != nil && !p.IsLocked(a.Missing.Key) {
 		missing = ui.Ask(*a.Missing)
@@ -105,3 +105,6 @@ func (v *View) stepNotices() []view.Notice {
 	}
 	return []view.Notice{notice}
 }
+
+// answersExample reports whether the answer rests on values of an example.
+func (v *View) answersExample() bool { return len(v.example) > 0 && !v.answer.Incomplete }

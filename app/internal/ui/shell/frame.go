@@ -70,7 +70,7 @@ func pinned(layout ui.Layout) any {
 	if result == nil {
 		return nil
 	}
-	return ui.El("p.pinned", ui.Attrs{"aria-hidden", "true", "class", ui.If(layout.Outdated, "old")}, ui.El("span", result.Headline))
+	return ui.El("p.pinned", ui.Attrs{"aria-hidden", "true", "class", ui.If(layout.Outdated, "old")}, ui.El("span", ui.When(layout.IsExample, "Example: "), result.Headline))
 }
 
 func footer(kafkaVersion string) ui.Node {
