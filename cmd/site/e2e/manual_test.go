@@ -54,6 +54,7 @@ func TestManualSearchAndNavigation(t *testing.T) {
 	search("my disk is full", `/disk is full/i`)
 	search("disk full", `/disk (is )?full/i`)
 	search("exit code", `/exit code/i`)
+	search("unknown", `/^Statuses and exit codes/`)
 	search("log.retention.hours", `/^retention\.ms /`)
 	search("KAFKA-15682", `/Tiered storage/i`)
 	search("timeindex", `/^Why are the index files/`)
