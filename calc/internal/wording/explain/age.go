@@ -335,6 +335,7 @@ func (o Outlives) Describe(w brief.Words) Description {
 type DeletedEarly struct {
 	From, To, Retention units.Millis // From is 0 if it is unknown
 	Replica, Topic      units.Bytes  // what Retention needs
+	Replicated          bool         // Topic counts several replicas of each partition
 }
 
 // Phrase returns words such as "records stay for only 11 min to 26 min, not 7 d: retention.bytes deletes them first".
@@ -350,7 +351,11 @@ func (d DeletedEarly) Phrase(w brief.Words) brief.Phrase {
 
 // Explain says what the whole retention time needs.
 func (d DeletedEarly) Explain(w brief.Words) Explanation {
-	return Explanation{Causes: []brief.Part{w.Say("to keep %s, raise retention.bytes above %s. The topic then needs at least %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))}}
+	needs := w.Say("to keep %s, raise retention.bytes above %s. The topic then needs at least %s", d.Retention, w.Units.Up(d.Replica), w.Units.Up(d.Topic))
+	if d.Replicated {
+		needs = w.Say("%s with all replicas", needs)
+	}
+	return Explanation{Causes: []brief.Part{needs}}
 }
 
 // Describe implements [Fault].
@@ -361,7 +366,8 @@ func (d DeletedEarly) Describe(w brief.Words) Description {
 // NotForever is a size limit beside an unlimited retention time.
 type NotForever struct {
 	Limit    units.Bytes
-	Kept     units.Millis // 0 if it is unknown
+	Kept     units.Millis // the shortest stay; 0 if it is unknown
+	Longest  units.Millis // 0 unless it was simulated
 	Finite   bool         // retention.ms is not -1, but longer than any cluster runs
 	IsSolved bool         // the headline names the limit
 }
@@ -377,6 +383,9 @@ func (n NotForever) Phrase(w brief.Words) brief.Phrase {
 	}
 	if n.Kept == 0 {
 		return w.Say("records do not stay forever: %s deletes the oldest, despite retention.ms=-1", limit)
+	}
+	if about(n.Longest) > about(n.Kept) {
+		return w.Say("records stay for %s to %s, not forever: %s deletes them", about(n.Kept), about(n.Longest), limit)
 	}
 	return w.Say("records stay for about %s, not forever: %s deletes them", about(n.Kept), limit)
 }

@@ -84,13 +84,11 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	}
 	c.leadWithNeed(&own)
 	d.Add(own)
-	if cleanup, cleans := CleanupOf(&c.Request); cleans {
+	d.AddNearThreshold(c.Request.Limits().Ceiling)
+	if cleanup, cleans := c.Cleanup(); cleans {
 		rank := brief.Warning
-		switch decides.Effect {
-		case provider.Refused, provider.Lost: // the usual cleanup explains neither
+		if decides.Effect == provider.Refused || decides.Effect == provider.Lost { // the usual cleanup explains neither
 			rank = brief.Detail
-		case provider.Blocked: // only active segments are left, which the service cannot delete early
-			cleanup.Early = 0
 		}
 		d.Add(brief.Entry{Rank: rank, Says: cleanup})
 	}
@@ -328,7 +326,8 @@ func (c *Service) TooFull(limit brief.Limit) bool {
 	return c.Judged() && limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
 }
 
-// fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting.
+// fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting. Those that
+// are not enough by themselves come last.
 func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	tooFull := c.TooFull(d.Limit)
 	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
@@ -338,6 +337,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		return all
 	}
 	shared := all
+	var partial []brief.Fix
 	for _, f := range c.Decides.Fixes {
 		hasKey := func(other brief.Fix) bool { return strings.HasPrefix(strings.Join(other.Settings, " "), f.Key+"=") }
 		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
@@ -347,9 +347,11 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		note := func(text string) { fix.Effect = strings.TrimPrefix(fix.Effect+"; "+text, "; ") }
 		peak, isFull := c.peakInQuestion(f, fix.Settings)
 		fix.Effect = cmp.Or(peak, fix.Effect)
+		list := &all
 		if c.Decides.Breach() && !c.aboutDisk(c.Decides) {
 			if changed := c.Request; isFull || changed.Apply(f) == nil && c.breachesOther(changed, peak != "") {
 				note("not enough by itself")
+				list = &partial
 			}
 		}
 		if c.removesPartitions(f) {
@@ -367,13 +369,14 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 			}
 		}
 		if c.Decides.Effect != provider.Unknown && (fix.Change.Loss < effect.Retained || c.Decides.Effect < provider.Noted || tooFull) { // a note is not worth any records
-			all = append(all, fix)
+			*list = append(*list, fix)
 		}
 	}
 	if tooFull {
 		brief.LosslessFirst(all)
+		brief.LosslessFirst(partial)
 	}
-	return all
+	return append(all, partial...)
 }
 
 // removesPartitions reports whether a fix lowers the partition count of a topic that may exist, which Kafka cannot do. The fixes for a
