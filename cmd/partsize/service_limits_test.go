@@ -56,7 +56,7 @@ func TestAThresholdLeadsHoweverFullTheDiskWouldGet(t *testing.T) {
 func TestOnlyANearThresholdIsNamed(t *testing.T) {
 	t.Parallel()
 	for _, service := range thresholdServices {
-		for below, isNear := range map[int]bool{2: true, 20: false} {
+		for below, isNear := range map[int]bool{4: true, 20: false} { // Huawei itself uses 33 GB of each disk
 			line, _ := atShareOfDisk(30, service.percent-below)
 			for _, command := range []string{"simulate", "cluster", "check"} {
 				line := strings.Join([]string{command, service.options, line}, " ")
