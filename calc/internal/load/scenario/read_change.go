@@ -15,7 +15,7 @@ func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 	}
 	if isStart(p) {
 		starts, problem := readStart(p)
-		return StartText(starts), problem
+		return starts.text(), problem
 	}
 	var in Input
 	settings, _ := cutFactors([]core.Pair{p})
