@@ -54,7 +54,7 @@ func (c *Cluster) drawEndOfGrowth(course *usage.Course) {
 	case full >= course.FullAt:
 	case full <= course.Span*units.Millis(len(course.Changed)):
 		course.FullAt, course.Full = full, w.Join(" ", brief.FullAt{At: full, Ceiling: c.outlook.ceiling}, inCase).Capital()
-	default:
+	case !c.isDistant(full):
 		course.FullLater = w.Join(" ", w.Say("%s", format.Date(full)), inCase).String()
 	}
 }

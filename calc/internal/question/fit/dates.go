@@ -38,7 +38,7 @@ func (c *Cluster) aboveAt() units.Millis {
 	for _, disk := range c.outlook.disks {
 		above = min(above, c.passesLimit(disk, c.result.Span))
 	}
-	return above
+	return usage.NotBeforeLoad(above, c.result.Span, cluster.LoadStarts(c.input.Description))
 }
 
 // dates is [Cluster.Dates] for a topic. before is its baseline, or nil.
