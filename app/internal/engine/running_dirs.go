@@ -357,7 +357,7 @@ func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
 		if dirs[i].Used == nil {
 			continue
 		}
-		for _, p := range s.parts(&dirs[i]) {
+		for _, p := range s.parts(afterDeletion(s.selected(dirs[i].Name))) { // as in its bar
 			if len(s.LogDirs) == 1 {
 				p.label += " " + s.size(p.bytes)
 			}
