@@ -24,7 +24,7 @@ func TestCardOfAChangeDrawsItsCurve(t *testing.T) {
 		"topic.produce=2MB/s&retention.ms=8d":    "Today 66 %. Above 80 % after 3 d 9 h. Peak 87 %. With the change, it settles at 35 %.",
 		"throughput.factor=3x&throughput.for=4d": "With the change, it would reach 196 %.",
 		"throughput.factor=1.2x":                 "Today 66 %. With the change, it settles at 79 %.",
-		"view=sizing&retention.ms=6d":            "Today 1.31 TB. With the change, it settles at 80 %.",
+		"view=sizing&retention.ms=6d":            "Today 66 %. With the change, it settles at 80 %.",
 		"service=amazon-msk&view=service":        "Today 66 %. With the change, it stays at 66 %.",
 	} {
 		c := mustDraw(t, "", changeLink(changed))

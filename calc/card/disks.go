@@ -46,6 +46,11 @@ func PlanDisks(plan *answer.Plan, units answer.Units) (cases []Disks, fills []st
 	return cases, p.Fills
 }
 
+// Outlook returns the fullest disk in one case of an answer's plan over time, with the figures of that answer.
+func Outlook(a *answer.Answer, plan *answer.Plan, c answer.PlanCase) chart.Outlook {
+	return curveview.Of(a, plan, c)
+}
+
 // CountedDisks draws the number of replicas in each log directory. It replaces [PlanDisks] if the answer has no sizes to draw.
 // Otherwise its Drawing is "". isAnswered reports that the headline needs no sizes either, so that it gets no question mark.
 func CountedDisks(a *answer.Answer) (_ Disks, isAnswered bool) {
@@ -102,15 +107,12 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		return answer.PlanCase{}
 	}
 	if startsToday && (!b.varied || b.variesToday || usage.CourseOf(deciding.Change).Rises) { // the disks would be those of a later day
-		disk := deciding.Disks[deciding.Fullest]
-		b.drawCurve(chart.Outlook{
-			Usage: deciding.Course, Span: deciding.Span, Change: deciding.Change,
-			Size: disk.Size, SizeText: disk.SizeText, Limit: a.UsageLimit(disk.Size), BinaryUnits: plan.BinaryUnits,
-		})
+		b.drawCurve(curveview.Of(a, plan, deciding))
 		b.omitAssumed(link.MaxUsage) // the chart labels it
 	} else if b.disks = diskview.OfPlan(plan, a.Units()).Picture(deciding); b.disks != nil {
 		b.Summary = b.disks.Sentence
 		b.disks.Alarm = alarmOf(b.answer, deciding)
+		b.disks.ShowEvened(b.answer)
 		b.note(b.disks.Omitted)
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
 		b.nameTopics(len(plan.Topics))
@@ -191,7 +193,7 @@ func fillsFromEmpty(a *answer.Answer, drawn answer.PlanCase) bool {
 
 // drawCurve makes the course of a change the card's drawing.
 func (b *builder) drawCurve(o chart.Outlook) {
-	b.Summary = plain(o.Chart().Summary)
+	b.Summary = plain(o.Summary)
 	b.Drawing = curveview.Drawing(o)
 }
 

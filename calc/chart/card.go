@@ -145,9 +145,7 @@ func (c *Card) draw(w *writer, l *layout) {
 		y += used + gap
 	}
 	for _, chart := range charts {
-		gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 86}[chart.container()]
-		w.viewport(l.margin+4, y, gutter, chart.Height, chart.Labels)
-		w.viewport(l.margin+4+gutter, y, inner-gutter-4, chart.Height, chart.Plot)
+		w.viewport(l.margin+4, y, inner-4, chart.Height, chart.Within(inner-4))
 		y += chart.Height + gap
 	}
 	if len(bars) > 0 {
@@ -157,6 +155,9 @@ func (c *Card) draw(w *writer, l *layout) {
 
 	y -= gap / 2
 	for _, line := range l.legend {
+		if y+legendLeading > l.captionTop()+gap/2 { // a chart has needed more than its room
+			break
+		}
 		x := l.margin
 		for _, item := range line {
 			if item.Swatch != "" {

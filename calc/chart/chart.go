@@ -7,6 +7,7 @@
 package chart
 
 import (
+	"cmp"
 	_ "embed"
 	"html"
 )
@@ -16,7 +17,7 @@ import (
 //go:embed chart.css
 var CSS string
 
-// Chart is a plot with labels to its left.
+// Chart is a plot with an axis to its left, and labels in lanes around it.
 type Chart struct {
 	Height  float64 // in pixels; 0 if there is nothing to draw
 	Summary string  // what the chart shows, for screen readers
@@ -24,6 +25,10 @@ type Chart struct {
 	Plot    string  // SVG elements of the plot
 	Wide    bool    // the labels are words, and need more room than numbers
 	Legend  []LegendItem
+
+	Lanes       LabelLanes `json:",omitzero"`
+	Width       float64    `json:",omitzero"` // the least that the plot has on a page; 0 suits a phone
+	HasReadings bool       `json:",omitzero"` // the plot lists its figures in the attribute data-readings
 }
 
 // LegendItem explains a part of a chart.
@@ -35,7 +40,7 @@ type LegendItem struct {
 // HTML returns the chart as one element of a page.
 func (c Chart) HTML() string {
 	var w writer
-	w.open(c.container())
+	w.open(c.container() + map[float64]string{usualRoom: ".named", wideRoom: ".named.long-named"}[c.Lanes.Room])
 	w.open("svg", "height", c.Height, "aria-hidden", "true")
 	w.WriteString(c.Labels)
 	w.close("svg")
@@ -44,7 +49,7 @@ func (c Chart) HTML() string {
 	} else {
 		w.open("svg", "height", c.Height, "role", "img", "aria-label", c.Summary)
 	}
-	w.WriteString(c.Plot)
+	w.WriteString(c.Plot + c.Lanes.SVG(cmp.Or(c.Width, narrowestPlot)))
 	w.close("svg")
 	w.close("div")
 	return w.String()
@@ -60,17 +65,30 @@ func (c Chart) container() string {
 	return "div.plot"
 }
 
+// gutter returns the room left of the plot.
+func (c Chart) gutter() float64 {
+	return map[string]float64{"div.plot": 56, "div.plot.meta": 86}[c.container()]
+}
+
+// Within returns the chart as SVG elements that fill a width in pixels.
+func (c Chart) Within(width float64) string {
+	var w writer
+	width -= c.gutter() + c.Lanes.Room
+	w.viewport(0, 0, c.gutter(), c.Height, c.Labels)
+	w.viewport(c.gutter(), 0, width, c.Height, c.Plot+c.Lanes.SVG(width))
+	return w.String()
+}
+
 // SVG returns the chart with its legend as a self-contained image of the given width in pixels.
 func (c Chart) SVG(width float64) string {
 	const margin, legendLine = 12.0, 20.0
-	gutter := map[string]float64{"div.plot": 56, "div.plot.meta": 86}[c.container()]
+	gutter := c.gutter()
 	height := c.Height + 2*margin + legendLine*float64(len(c.Legend))
 	var w writer
 	w.open("svg.standalone", "xmlns", "http://www.w3.org/2000/svg", "width", width, "height", height, "role", "img")
 	w.WriteString("<title>" + html.EscapeString(c.Summary) + "</title><style>" + html.EscapeString(CSS) + "</style>" + patternDefs) //text:no
 	w.element("rect.background", "width", "100%", "height", "100%")
-	w.viewport(margin, margin, gutter, c.Height, c.Labels)
-	w.viewport(margin+gutter, margin, width-gutter-2*margin, c.Height, c.Plot)
+	w.viewport(margin, margin, width-2*margin, c.Height, c.Within(width-2*margin))
 	for i, item := range c.Legend {
 		y := margin + c.Height + legendLine*float64(i) + 6
 		w.viewport(margin+gutter, y, 20, 12, item.Swatch)

@@ -23,20 +23,16 @@ func Lifetimes(l *report.MetadataLives) Chart {
 	if l.Fix != nil {
 		axis += rowHeight
 	}
-	for i, m := range l.Marks { // the bars cover the lines, so that none crosses a label
-		x := percent(m.X)
+	c.lanes.Top = top
+	for i, m := range l.Marks { // a line passes only between the rows, so that it crosses no label
 		if i < len(l.Marks)-1 {
-			c.vertical("retention-line", x, top, top+rowHeight)
+			c.vertical("retention-line", percent(m.X), top+barHeight, top+rowHeight)
 			continue
 		}
-		if m.X < 100 {
-			c.vertical("retention-line", x, top-18, axis)
+		for y := top + barHeight; y < axis && m.X < 100; y += rowHeight {
+			c.vertical("retention-line", percent(m.X), y, min(y+rowHeight-barHeight, axis))
 		}
-		if m.X > 40 {
-			c.text("strong", m.Label, "x", x, "dx", -6, "y", top-8, "text-anchor", "end")
-		} else {
-			c.text("strong", m.Label, "x", x, "dx", 6, "y", top-8)
-		}
+		c.lanes.Above = append(c.lanes.Above, Label{X: m.X, Y: top, Text: []string{m.Label}, Strong: true, Rank: Major})
 	}
 	row("Remote data", "remote", "", l.Segment)
 	row("Metadata", "both", "", l.Records)
@@ -51,15 +47,15 @@ func Lifetimes(l *report.MetadataLives) Chart {
 
 // nameLife writes the label of a bar where it fits on a phone: in the bar, after it, or else some pixels lower.
 func (c *canvas) nameLife(b report.LifeBar, class string, baseline, lower float64) {
-	const narrowestPlot = 230
-	needed := 100 * (textWidth(report.Words{{Text: b.Label, Strong: true}}, labelSize) + 8) / narrowestPlot
+	const leastWidth = 230
+	needed := 100 * (textWidth(report.Words{{Text: b.Label, Strong: true}}, labelSize) + 8) / leastWidth
 	switch end := b.X + b.Width; {
 	case b.Label == "":
 	case needed <= b.Width:
 		c.text(class, b.Label, "x", percent(b.X+b.Width/2), "y", baseline, "text-anchor", "middle")
 	case needed <= 100-end || end < 50:
-		c.text("halo."+class, b.Label, "x", percent(end), "dx", 8, "y", baseline)
+		c.text(class, b.Label, "x", percent(end), "dx", 8, "y", baseline)
 	default:
-		c.text("halo."+class, b.Label, "x", percent(end), "dx", -6, "y", baseline+lower, "text-anchor", "end")
+		c.text(class, b.Label, "x", percent(end), "dx", -6, "y", baseline+lower, "text-anchor", "end")
 	}
 }

@@ -2,7 +2,6 @@ package chart
 
 import (
 	"fmt"
-	"math"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/report"
@@ -18,6 +17,7 @@ func Thresholds(p *report.LevelPlot) Chart {
 	const top, laneHeight = 20, 18
 	var c canvas
 	bottom := top + p.Height
+	c.lanes.Top, c.lanes.Bottom = top, bottom
 	c.sizeAxis(p.Sizes, top)
 	c.areas(&p.Plot, top)
 	c.paths(top, p.Height, path{"l-total", p.Stairs})
@@ -27,7 +27,7 @@ func Thresholds(p *report.LevelPlot) Chart {
 			class = "limit.breach"
 		}
 		c.horizontal(class, top+l.Y)
-		c.label(l.Name, [...]percent{1, 99, 50}[l.Side], 0, top+l.Y-4, [...]string{"start", "end", "middle"}[l.Side])
+		c.name(top+l.Y, Usual, "", l.Name)
 	}
 	c.timeAxis(p.Times, bottom)
 
@@ -55,64 +55,36 @@ func Thresholds(p *report.LevelPlot) Chart {
 	return c.chart(y, p.Summary)
 }
 
-// decidingThreshold draws the usage of an instance in the manner of a change. A card changes the height of the plot, so each label
-// keeps its distance from its line with dy.
+// decidingThreshold draws the usage of an instance in the manner of an [Outlook].
 func decidingThreshold(p *report.LevelPlot) Chart {
-	const top, tight = 18.0, .14
+	const top = labelLeading / 2
 	var c canvas
 	bottom, level := top+p.Height, top+p.Deciding.Y
+	c.lanes.Top, c.lanes.Bottom = top, bottom
 	c.paths(top, p.Height, path{"a-today", p.Least}, path{"l-now", p.Total})
 	c.horizontal("l-size", top)
-	c.text("", p.Full, "y", top-6)
-	c.timeAxis(p.Times, bottom)
-	line, ink, flag := "l-size.l-limit", "", "at-limit"
+	c.name(top, Usual, "", p.Full)
+	c.ticks(p.Times)
+	c.lanes.Below[0].Rank = Essential
+	line, style := "l-size.l-limit", markStyles[AboveLimit]
 	if p.Deciding.Breach {
-		line, ink, flag = "limit.breach", "alarm", "at-size"
-	} else if p.Reached != nil {
-		ink = "strong.past-text"
+		line, style = "limit.breach", markStyles[Full]
+	} else if p.Reached == nil {
+		style = markStyles[LimitLine]
 	}
 	c.horizontal(line, level)
+	c.name(level, Major, style.ink, p.Deciding.Name)
 	if r := p.Retention; r != nil {
 		c.vertical("retention-line", percent(r.At), level, bottom)
-		dx, dy, anchor := -7, -18, "end"
-		if r.At < 40 {
-			dx, anchor = 7, "start"
-		}
-		if p.Reached != nil && math.Abs(p.Reached.At-r.At) < 55 { // above the flag
-			dy = -40
-		}
-		c.text("", r.Label, "x", percent(r.At), "dx", dx, "y", bottom+4, "dy", dy, "text-anchor", anchor)
-	}
-	x, dx, dy := percent(0), 0, -10
-	if p.Deciding.Y < tight*p.Height {
-		dy = 12
-	} else {
-		ink += ".halo" // in a low card, it covers the line above
+		c.lanes.Below = append(c.lanes.Below, Label{X: r.At, Y: bottom, Text: []string{r.Label}, Rank: Usual})
 	}
 	if r := p.Reached; r != nil {
-		c.vertical(flag, percent(r.At), level, bottom)
-		c.element("circle.moment."+flag, "cx", percent(r.At), "cy", level, "r", 6)
-		c.pennant(flag, *r, bottom)
-		if r.At < 25 || r.At < 50 && dy > 0 {
-			x, dx = percent(r.At), 12
-		}
+		c.element("circle.moment."+style.shape, "cx", percent(r.At), "cy", level, "r", 5)
+		c.lanes.Below = append(c.lanes.Below, Label{r.At, level, []string{r.Label}, style.ink, true, Major})
 	}
-	c.text(ink, p.Deciding.Name, "x", x, "dx", dx, "y", level+4, "dy", dy)
-	chart := c.chart(bottom+timeAxisHeight, p.Summary)
-	chart.Wide = true // it has no labels to its left
+	chart := c.chart(bottom+belowHeight-labelLeading, p.Summary)
+	chart.Wide, chart.Width = true, phoneWidth-usualRoom // it has no labels to its left
 	return chart
-}
-
-// pennant writes the label of a moment on a plate above the time axis. The plate is a path, so that [Chart.fit] keeps its height.
-func (c *canvas) pennant(class string, moment report.Tick, axis float64) {
-	const narrowestPlot = 280
-	width := textWidth(report.Words{{Text: moment.Label, Strong: true}}, labelSize) + 8
-	x := moment.At * narrowestPlot / 100
-	left := max(min(-width/2, narrowestPlot-x-width-4), 4-x)
-	c.open("svg", "x", percent(moment.At), "y", axis, "overflow", "visible")
-	c.element("path."+class, "d", fmt.Sprintf("M%.0f -24h%.0fv12h-%.0[2]fz", left, width), "stroke-width", 8, "stroke-linejoin", "round") //text:no
-	c.text("flag-text", moment.Label, "x", left+width/2, "dy", -14, "text-anchor", "middle")
-	c.close("svg")
 }
 
 // Gauge is an amount of storage compared with a capacity.

@@ -26,25 +26,19 @@ func Lanes(l *report.Lanes) Chart {
 	}
 	c.lane(&l.Down, remote, "a-remote", "remote")
 	c.orphaned(&l.Down, remote)
-	c.timeAxis(l.Times, axis)
-	c.horizontal("axis", remote)
+	c.lanes.Top, c.lanes.Bottom = PlotTop, bottom
 	for _, o := range l.Outages {
-		switch end := o.X + o.Width; {
-		case o.Width >= 20:
-			c.label(o.Label, percent(o.X+o.Width/2), 0, 32, "middle")
-		case end > 48:
-			c.label(o.Label, percent(o.X), -6, 32, "end")
-		default:
-			c.label(o.Label, percent(end), 6, 32, "")
-		}
+		c.lanes.Above = append(c.lanes.Above, Label{X: o.X + o.Width/2, Y: PlotTop, Text: []string{o.Label}, Ink: "harm-text", Rank: Usual})
 	}
-	c.label("Local disk", 0, 6, PlotTop+14, "")
-	c.label("Remote storage", 0, 6, bottom-6, "")
+	c.name(PlotTop+report.UpHeight/2, Major, "", "Local disk")
+	c.name(remote+report.DownHeight/2, Major, "", "Remote storage")
 	if disk := l.Disk; disk != nil {
 		c.horizontal("limit", PlotTop+disk.Y)
-		c.label(limitName(&l.Overview, *disk), 100, -6, PlotTop+disk.Y-5, "end")
+		c.name(PlotTop+disk.Y, Usual, "", limitName(&l.Overview, *disk))
 	}
-	c.peak(l.Peak, PlotTop, 4)
+	c.timeAxis(l.Times, axis)
+	c.horizontal("axis", remote)
+	c.peak(l.Peak)
 	c.lanesLegend(l)
 	return c.chart(bottom+8, l.Summary)
 }

@@ -70,11 +70,6 @@ func (w *writer) shortText(classes, always, wide string, attributes ...any) {
 	w.close("text")
 }
 
-// label writes emphasized text on top of the plot.
-func (w *writer) label(content string, x percent, dx, y float64, anchor string) {
-	w.text("halo.strong", content, "x", x, "dx", dx, "y", y, "text-anchor", anchor)
-}
-
 func (w *writer) horizontal(class string, y float64) {
 	w.element("line."+class, "x2", "100%", "y1", y, "y2", y)
 }
@@ -107,11 +102,12 @@ func (w *writer) paths(top, height float64, paths ...path) {
 type canvas struct {
 	writer
 	labels writer
+	lanes  LabelLanes
 	legend legend
 }
 
 func (c *canvas) chart(height float64, summary string) Chart {
-	return Chart{Height: height, Summary: summary, Labels: c.labels.String(), Plot: c.String(), Legend: c.legend}
+	return Chart{Height: height, Summary: summary, Labels: c.labels.String(), Plot: c.String(), Legend: c.legend, Lanes: c.lanes}
 }
 
 // sideLabel writes a label left of the plot.
@@ -130,10 +126,16 @@ func (c *canvas) sizeAxis(ticks []report.Tick, top float64) {
 // timeAxisHeight is the room that timeAxis needs below its line.
 const timeAxisHeight = 24
 
-// timeAxis draws the horizontal axis at y.
+// timeAxis draws the horizontal axis at y. Names beside the plot leave a phone less room for its labels, so they are added first.
 func (c *canvas) timeAxis(ticks []report.Tick, y float64) {
 	c.horizontal("axis", y)
+	free := math.Inf(-1)
 	for _, t := range ticks {
+		width := TextWidth(plain(t.Label))
+		left := t.At*narrowestPlot/100 - width*map[string]float64{"middle": .5, "end": 1}[anchorAt(t.At)]
+		if t.Minor = t.Minor || c.lanes.Room > 0 && left < free; !t.Minor {
+			free = left + width + gap/2
+		}
 		c.vertical("axis", percent(t.At), y, y+4)
 		class := ""
 		if t.Minor {
@@ -143,16 +145,11 @@ func (c *canvas) timeAxis(ticks []report.Tick, y float64) {
 	}
 }
 
-// peak marks the highest point of a plot that starts at top.
-func (c *canvas) peak(p *report.PeakMark, top, labelOffset float64) {
-	if p == nil {
-		return
-	}
-	c.element("circle.a-index", "cx", percent(p.X), "cy", top+p.Y, "r", 3)
-	if p.Left {
-		c.label(p.Label, percent(p.X), -8, top+p.Y+labelOffset, "end")
-	} else {
-		c.label(p.Label, percent(p.X), 8, top+p.Y+labelOffset, "")
+// peak marks the highest point of a plot.
+func (c *canvas) peak(p *report.PeakMark) {
+	if p != nil {
+		c.element("circle.a-index", "cx", percent(p.X), "cy", c.lanes.Top+p.Y, "r", 3)
+		c.lanes.Above = append(c.lanes.Above, Label{X: p.X, Y: c.lanes.Top + p.Y, Text: []string{p.Label}, Strong: true, Rank: Major})
 	}
 }
 

@@ -75,7 +75,7 @@ func firstWith(d *provider.Disk, used units.Bytes) units.Millis {
 func (p *LevelPlot) showEvent(d *provider.Disk, e diskEvent, usage []Swing) {
 	w, l := p.Window, d.Lines[e.line]
 	p.scale, p.Sizes, p.Times = scale{high: d.Size, height: p.Height}, nil, ticksFrom("Start", w)
-	p.nameLevels(p.scale)
+	p.placeLevels(p.scale)
 	pointAt := func(at units.Millis, used units.Bytes) point {
 		return point{px(w.X(at)), py(p.scale.y(min(used, d.Size)))}
 	}

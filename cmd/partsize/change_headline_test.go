@@ -50,7 +50,7 @@ func TestTheHeadlineAndTheChartOfAChangeHaveTheSameDates(t *testing.T) {
 		assert.NotEmpty(t, dates, line)
 		_, picture, _ := runWords(t, "render "+line)
 		for _, d := range dates {
-			assert.Regexp(t, `flag-text[^>]*>[^<]*after.`+d[1]+"."+d[2], picture, line)
+			assert.Regexp(t, `class=.(harm|past)-text strong.>`+d[1]+"."+d[2], picture, line)
 		}
 	}
 }

@@ -189,7 +189,7 @@ func TestBlockOfGrowingDisks(t *testing.T) {
 	assert.Contains(t, plainSpaces(varied.Cards[1].Text()), "76 days")
 
 	growing := drawBlockText(t, "compare"+today+"disk.growth=5GB/day --with disk=3TB").Cards[0].Alt()
-	assert.Regexp(t, `Today 1.24 TB, then 41 %.*Full after 35[12] d`, plainSpaces(growing))
+	assert.Regexp(t, `Today 62 %.*Full after 35[12] d.*41 % after the change`, plainSpaces(growing))
 	assert.NotRegexp(t, "settles|steady|filling up|would reach", growing)
 	assert.Contains(t, drawBlockText(t, "compare"+today+"--with disk=3TB").Cards[0].Alt(), "settles")
 }

@@ -41,14 +41,14 @@ func marksOf(c *card.Card, shape string) string {
 
 // figureIn returns a pattern for the date of a failing headline, or else for its last percentage, or else for its date. It is "" without any.
 func figureIn(c *card.Card) string {
-	headline := plainSpaces(c.Headline.String())
+	headline, _, _ := strings.Cut(plainSpaces(c.Headline.String()), "It is below") // a condition follows, and no level
 	date, shares := headlineDate.FindStringSubmatch(headline), headlineShares.FindAllString(headline, -1)
 	switch {
 	case strings.Contains(headline, "autoscaling should act"): // this warning doubts the steps that the drawing assumes
 	case date != nil && (c.Status == chart.Error || shares == nil):
-		return "(after|in|about) " + date[1] + date[2][:1]
+		return `(after|in|about|\|) ` + date[1] + date[2][:1]
 	case shares != nil:
-		return " " + shares[len(shares)-1]
+		return "[ (]" + shares[len(shares)-1]
 	}
 	return ""
 }

@@ -65,14 +65,7 @@ func loadOf(plan *answer.Plan) (sentences []view.Words) {
 
 // outlookOf returns the fullest disk of a case over time.
 func outlookOf(p *planned, c answer.PlanCase) chart.Outlook {
-	disk := c.Disks[c.Fullest]
-	if disk.Maximum > 0 {
-		disk.Size, disk.SizeText = disk.Maximum, p.disks.Units().Size(disk.Maximum)
-	}
-	return chart.Outlook{
-		Usage: c.Course, Span: c.Span, Change: c.Change, Outrun: c.Outrun,
-		Size: disk.Size, SizeText: disk.SizeText, Limit: p.disks.UsageLimit(disk.Size), BinaryUnits: p.plan.BinaryUnits,
-	}
+	return card.Outlook(p.disks, p.plan, c)
 }
 
 // diskTable lists the disks of a case, the fullest first.

@@ -354,14 +354,14 @@ func (s *scanned) noticeTime(d *answer.ScanLogDir) string {
 func (s *scanned) drawCapacity(p *forecastPlot, d *answer.ScanLogDir) {
 	y := p.y(float64(*d.Capacity))
 	p.line("capacity", 0, y, 100, y)
-	p.text("halo alarm", "start", 0, 0, y-7, fmt.Sprintf("Full: %s", s.diskSize(*d.Capacity))) //text:yes
+	p.text("alarm", "start", 0, 0, y-7, fmt.Sprintf("Full: %s", s.diskSize(*d.Capacity))) //text:yes
 	if full := d.FullIn; d.Verdict != "unknown" && full.Earliest != nil && *full.Earliest <= p.to {
 		from, to := p.x(*full.Earliest), p.x(min(*cmp.Or(full.Latest, &p.to), p.to))
 		p.line("capacity reached", from, y, max(to, from+0.5), y) //text:no
-		p.text("halo alarm", "end", 100, 0, y-7, s.when(d))       //text:no
+		p.text("alarm", "end", 100, 0, y-7, s.when(d))            //text:no
 	} else if n := d.EarlyNotice; n != nil {
 		p.line("l-lasting", p.x(n.FullIn), y-5, p.x(n.FullIn), y+5)
-		p.text("halo", "end", 100, 0, y-7, fmt.Sprintf("%s, if it lasts", s.noticeTime(d))) //text:yes
+		p.text("", "end", 100, 0, y-7, fmt.Sprintf("%s, if it lasts", s.noticeTime(d))) //text:yes
 	}
 }
 

@@ -24,13 +24,13 @@ func TestAChangeBesideAGrowthShowsItsLevelAndBothDates(t *testing.T) {
 			}
 			p.typeAll("today.retention.ms=7d retention.ms=5d")
 			saysAsCLI("retention=5d")
-			p.waitText("#picture", c.cut+" after the change")
+			p.waitText("#picture", "After "+c.cut)
 			p.waitText("#picture", "Without it")
 
 			p.fill("retention.ms", "")
 			p.fill("disk", "6TB")
 			saysAsCLI("disk=6TB")
-			p.waitText("#picture", "TB, then "+c.enlarged)
+			p.waitText("#picture", "After "+c.enlarged)
 		})
 	}
 }

@@ -51,7 +51,7 @@ func startChange(t *testing.T) *tab {
 
 func TestChangeFromTypedFiguresIsKept(t *testing.T) {
 	journey(t)
-	const overflow = "Full after 8 d"
+	const overflow = "8 days full"
 	p := visit(t, planLink)
 	p.run(recordExports)
 	p.click("#kind [data-value=change]")
@@ -115,7 +115,7 @@ func (p *tab) assertAsCLI(dir, arguments string) compared {
 	p.waitText("#sentence .title", strings.Join(strings.Fields(c.Headline), " "))
 	p.waitText(field("disk.used"), percent(c.Transition.Highest))
 	p.waitIdle()
-	assert.Regexp(p.t, `(settles at|would reach|would end at) `+percent(c.Transition.Settled), p.text(curve))
+	assert.Regexp(p.t, `(?i)(settles at|would reach|would end at) `+percent(c.Transition.Settled)+"|"+percent(c.Transition.Settled)+" After", p.text(curve))
 	return c
 }
 
@@ -141,7 +141,7 @@ func TestChangeFromTheUsage(t *testing.T) {
 
 	p.typeAll("retention.ms=5")
 	p.waitText("#sentence", "What is the retention time today?")
-	p.waitText(curve, "Without a change")
+	p.waitText(curve, "70 % Today")
 	p.assertChangeState("asks")
 	p.typeAll("today.retention.ms=3")
 	p.assertAsCLI(repo, sixBrokers+"disk.used=70% retention=3d --with throughput=+30% retention=5d")
@@ -169,7 +169,7 @@ func TestChangeOfTypedTopics(t *testing.T) {
 	p.typeAll("throughput.factor=+20% topics.0.topic.produce=8 topics.0.retention.ms=7")
 	const change = " --with throughput=+20% orders:throughput=8MB/s fraud:throughput=1.5MB/s fraud:retention=3d orders:retention="
 	p.assertAsCLI(repo, today+change+"7d")
-	p.waitText(curve, "Full after 4 d 21 h")
+	p.waitText(curve, "4 d 21 h full")
 	p.waitText("[data-topic=orders]", "instead of +20%")
 	p.waitFor("[data-topic=clicks] [placeholder='9.6MB/s']")
 

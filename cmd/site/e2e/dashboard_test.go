@@ -27,7 +27,7 @@ func TestFourFiguresGiveADateAndADiskSize(t *testing.T) {
 	answers := func(p *tab) {
 		t.Helper()
 		p.waitText("#sentence", "93 days")
-		p.waitText(curve, "Full after")
+		p.waitText(curve, "93 days full")
 		p.waitValue(field("today.disk.used"), "2.6 TB")
 		p.waitValue(field("today.disk.growth"), "15 GB a day")
 		p.click(solveFor("disk"))
@@ -71,7 +71,7 @@ func TestTheExampleDateNeedsNoProgram(t *testing.T) {
 	p.run(`setTimeout(() => $("#running a").click())`)
 	p.until(`$("#sentence")?.checkVisibility()`)
 	assert.Regexp(t, "Example: .*full after 75 days", p.text("#sentence"))
-	assert.True(t, p.is(`$$("#picture [role=img]").some((chart) => chart.checkVisibility() && chart.textContent.includes("Full after"))`))
+	assert.True(t, p.is(`$$("#picture [role=img]").some((chart) => chart.checkVisibility() && chart.textContent.includes("75 days full"))`))
 
 	p.set(field("today.disk.growth"), "9GB/day")
 	s.release()

@@ -61,9 +61,9 @@ func TestGrowthKeepsItsMonthsWithoutARetention(t *testing.T) {
 	p.typeAll("today.brokers=5 today.disk=3TB today.disk.used=58% today.produce.growth=3% throughput.factor=+25%")
 	p.waitText(headline, "full after about 10 months")
 	figure := strings.ReplaceAll(figureCLI(t)("render compare brokers=5 disk=3TB disk.used=58% growth=3%/month --with throughput=+25%"), "\u00a0", " ")
-	for _, label := range []string{"Full after 10 months", "Above 80 % after 3 months", "73 % at first", "6 mo"} {
-		p.waitText(curve, label)
-		assert.Contains(t, figure, label)
+	for date, what := range map[string]string{"10 months": "full", "3 months": "above 80 %"} {
+		p.waitText(curve, date+" "+what)
+		assert.Regexp(t, ">"+date+"</text> <text[^>]*>"+what+"<", figure)
 	}
 	p.typeAll("throughput.factor=2x")
 	p.waitText(headline, "including a year's growth")
@@ -74,7 +74,7 @@ func TestTheGrowthOfANewClusterHasNamedLinesAndAReadout(t *testing.T) {
 	detail(t)
 	p := visit(t, "#v=1&view=sizing&topic.produce=15MB/s&retention.ms=3d&replication.factor=3&partitions=24&brokers=4")
 	p.typeAll("produce.growth=4%")
-	for _, label := range []string{"Full: 5.91 TB", "80 % limit", "Fullest disk: 4.72 TB"} {
+	for _, label := range []string{"Full: 5.91 TB", "80 % limit", "Peak 4.72 TB"} {
 		p.waitText("#picture figure", label)
 	}
 	assert.Zero(t, p.count("#picture .key"))

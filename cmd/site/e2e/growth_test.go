@@ -25,7 +25,7 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	}
 	p.addTopic(0, "today.#.topic.produce=8 today.#.retention.ms=7 today.#.partitions=36 #.topic.produce=9 today.produce.growth=5")
 	saysAsCLI("compare " + today + change)
-	for _, label := range []string{"Above 80 % after 3 months", "Full after 7 months", "69 % after 7 d", "would reach 123 %", "Without it: 110 %"} {
+	for _, label := range []string{"3 months above 80 %", "7 months full", "With the change", "Without it: full after 10 months"} {
 		p.waitText(curve, label)
 	}
 	p.waitText("#cluster", "within 1 year")
@@ -56,14 +56,14 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 
 	p.click("#solve [data-value=disk]")
 	saysAsCLI("compare --for disk " + today + change)
-	p.waitText(curve, "Today's disks: 4 TB")
+	p.waitText(curve, "Full: 4 TB →")
 	p.waitText(curve, "Without it: full after 10 months")
 	p.assertPicture(axeSource(t), "solved growth")
 
 	p.click("#kind [data-value=new]")
 	p.waitValue("#cluster "+field("produce.growth"), "5%")
 	saysAsCLI("cluster " + today)
-	p.waitText("#picture", "Full after 10 months")
+	p.waitText("#picture", "10 months full")
 	p.assertChangeState("new cluster")
 }
 

@@ -73,12 +73,12 @@ func TestGrowthChartAndTableFollowTheCase(t *testing.T) {
 	p := visit(t, "#v=1&view=cluster&c-source=scenario&topic.produce=15MB/s&retention.ms=7d&partitions=36&replication.factor=3&brokers=6&disk=8TB")
 	p.fill("produce.growth", "5%")
 	p.waitText("#sentence", "7 months")
-	p.waitText("#picture", "Above 80 % after 7 months")
+	p.waitText("#picture", "7 months above 80 %")
 	p.unfold("disk-detail")
 	p.waitText("#peaks", "103 %")
 	p.click("#case-broker")
 	p.waitText("#peaks", "125 %")
-	assert.NotContains(t, p.text("#picture"), "Above 80 % after 7 months")
+	assert.NotContains(t, p.text("#picture"), "7 months above 80 %")
 	assert.Equal(t, 1, p.count("#disk-detail table"))
 }
 

@@ -203,7 +203,7 @@ var planStates = map[string]func(*tab){
 	"growth": func(p *tab) {
 		p.typeOver(field("disk"), "10TB")
 		p.fill("produce.growth", "5%")
-		p.waitText("#picture", "Above 80 % after")
+		p.waitText("#picture", "above 80 %")
 		p.unfold("disk-detail")
 	},
 	"snapshot": func(p *tab) {

@@ -26,7 +26,7 @@ const (
 	accepted        = "#sentence[data-verdict]:not([data-verdict=fails])"
 	disks           = "#picture .slot"
 	firstThroughput = "#f-topic-produce"
-	fullest         = "#picture .fullest .tag"
+	fullest         = "#picture .of-fullest"
 
 	logDirs = `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/one","error":null,"partitions":[
 		{"partition":"t-0","log.dirs":"/a","size":1000000000,"offsetLag":0,"isFuture":false},{"partition":"t-1","log.dirs":"/a","size":500000000,"offsetLag":0,"isFuture":false}]},

@@ -21,7 +21,7 @@ func TestASaleIsTriedAndShared(t *testing.T) {
 	headline := strings.Join(strings.Fields(askCLI(t, repo, sale).Headline), " ")
 	require.Contains(t, headline, "90 %", "half of the disk, and twice its 10 % per day for 2 days")
 	p.waitText("#sentence .title", headline)
-	p.waitText(curve, "Back to 50 % after 7 d")
+	p.waitText(curve, "7 days back to 50 %")
 	if os.Getenv("PARTSIZE_SHOTS") != "" {
 		p.saveScreenshots("sale")
 	}
@@ -55,7 +55,7 @@ func TestASaleInTenMonthsOnAGrowingCluster(t *testing.T) {
 	headline := strings.Join(strings.Fields(askCLI(t, repo, sale).Headline), " ")
 	require.Contains(t, headline, "86 %", "half of the disk grows to 61 %, and the sale adds two fifths")
 	p.waitText("#sentence .title", headline)
-	p.waitText(curve, "Load starts in 10 months")
+	p.waitFor(curve + ` [aria-label*="Load starts in 10"]`)
 	p.waitText(curve, "Load peaks at 86 %")
 	if os.Getenv("PARTSIZE_SHOTS") != "" {
 		p.saveScreenshots("sale-later")

@@ -26,6 +26,9 @@ type reading struct {
 
 // readableChart draws a chart below a slider. The reading is drawn into the chart, so it disappears with an outdated curve.
 func readableChart(chart view.Chart) ui.Node {
+	if !chart.HasReadings {
+		return ui.El("figure", ui.Chart(chart))
+	}
 	slider := ui.El("div", ui.Attrs{"role", "slider", "tabindex", "0", "aria-label", "Time on the curve", "aria-valuenow", "0", "aria-valuetext", "Today"})
 	for _, event := range []string{"pointerdown", "pointermove", "pointerleave", "focus", "blur", "keydown"} {
 		slider = slider.On(event, onReadout)
@@ -80,7 +83,7 @@ func (r reading) lines() []string {
 
 // draw marks both curves, and puts the figures below them if the chart has room.
 func (r reading) draw(chartWidth, chartHeight float64) ui.Node {
-	const lineHeight, letterWidth, padding, gap, timeAxis = 15, 7.2, 8, 10, 24
+	const lineHeight, letterWidth, padding, gap, timeAxis = 15, 7.2, 8, 10, 42
 	lines, x := r.lines(), r.X*chartWidth/100
 	width, height := 0.0, float64(lineHeight*len(lines)+padding)
 	for _, line := range lines {

@@ -39,7 +39,7 @@ func TestFourFiguresGiveADateAndAreKeptAsTyped(t *testing.T) {
 		assert.Equal(t, []string{"2.6 TB", "15 GB a day"}, []string{v.shows(usedToday), v.shows(growthToday)}, name)
 		assert.Contains(t, v.text("cluster"), "= 65 %", name)
 		assert.Contains(t, v.text("sentence"), "93 days", name)
-		assert.Contains(t, v.text("picture"), "Full after", name)
+		assert.Contains(t, v.text("picture"), "93 days full", name)
 	}
 	assert.Regexp(t, `10\.[12] TB`, typed.click("Disk size").text("sentence"))
 }

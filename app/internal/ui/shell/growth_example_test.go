@@ -23,7 +23,7 @@ func TestTheAnswerNamesTheFiguresThatAreStillTheExamples(t *testing.T) {
 		random.Shuffle(len(own), func(i, j int) { own[i], own[j] = own[j], own[i] })
 		v := visit(t, store.GrowthExample.Link())
 		assert.Contains(t, v.text("sentence"), "75 days", "900 GB are free")
-		assert.Contains(t, v.text("picture"), "Full after")
+		assert.Contains(t, v.text("picture"), "days full")
 		for typed, next := range own {
 			assert.NotEmpty(t, v.text("is-example"))
 			for i, figure := range own {
@@ -38,12 +38,13 @@ func TestTheAnswerNamesTheFiguresThatAreStillTheExamples(t *testing.T) {
 	assert.Equal(t, "4TB", visit(t, store.GrowthExample.Link()).fill("today:disk=4").click("Enter my cluster").shows("today:disk"))
 }
 
-func TestALostBrokerTodayHasTheDisksBeforeAutoscaling(t *testing.T) {
+func TestALostBrokerTodayCountsTheMaximumOfAutoscaling(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.GrowthExample.Link()).fill("today:brokers=9").fill("service=amazon-msk")
-	without := v.text("case-broker")
-	assert.Equal(t, without, v.fill("today:disk.max=16TB").text("case-broker"))
+	assert.Equal(t, "Broker lost today 105 %", v.text("case-broker"))
+	assert.Equal(t, "Broker lost today 20 % of 16 TB", v.fill("today:disk.max=16TB").text("case-broker"))
 	assert.Contains(t, v.text("sentence"), "maximum of 16")
+	assert.Regexp(t, `Before autoscaling enlarges them, that is 105 % of 3`, v.click("Broker lost").text("case-why"))
 }
 
 func TestALostBrokerHasTheLevelOfToday(t *testing.T) {

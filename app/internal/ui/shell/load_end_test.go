@@ -32,7 +32,7 @@ func TestASaleEndsUnderTry(t *testing.T) {
 	assert.Equal(t, "150 %", v.fill("throughput.factor=3").usage())
 	assert.Equal(t, "90 %", v.fill("throughput.for=2").usage())
 	assert.Equal(t, "2d", v.shows(view.DurationKey))
-	assert.Contains(t, v.text("picture"), "Back to 50 % after 7 d")
+	assert.Contains(t, v.text("picture"), "7 days back to 50 %")
 	assertKept(t, v)
 
 	assert.Regexp(t, "^(79|80) %", v.click("End the load").usage())
@@ -67,9 +67,9 @@ func TestASaleStartsOnALaterDay(t *testing.T) {
 	assert.Contains(t, v.text("picture"), "Load peaks at 70 %")
 
 	assert.Equal(t, "86 %", v.fill("throughput.in=10months").usage())
-	assert.Contains(t, v.text("picture"), "Load starts in 10 months")
+	assert.Contains(t, v.chartSummary(), "Load starts in 10 months")
 	assert.Contains(t, v.text("picture"), "Load peaks at 86 %")
-	assert.Contains(t, v.text("picture"), "ends at 64 %")
+	assert.Contains(t, v.text("picture"), "10 months above 80 %")
 	assertKept(t, v)
 	assert.Equal(t, "70 %", v.fill("throughput.in=0").usage())
 	assert.NotContains(t, v.text("sentence"), "after the growth")
@@ -82,7 +82,7 @@ func TestASaleStartsOnALaterDay(t *testing.T) {
 	assert.False(t, v.fill("throughput.in=").hasField(view.StartKey))
 
 	v = withOrders(t).fill("topics.0.topic.produce=20MB/s topics.0.throughput.for=2 throughput.in=45")
-	assert.Contains(t, v.text("picture"), "Load starts in 45 days")
+	assert.Contains(t, v.chartSummary(), "Load starts in 45 days")
 	assertKept(t, v)
 }
 
@@ -91,6 +91,14 @@ func TestALostBrokerHasTheGrowthUntilALaterSale(t *testing.T) {
 	t.Parallel()
 	v := sixBrokers(t).fill("today:disk.used=45 today:disk.growth=2 today:retention.ms=7 throughput.factor=3 throughput.for=4 throughput.in=10months")
 	assert.Equal(t, "129 %", v.usage())
-	assert.Contains(t, v.text("picture"), "Load peaks at 129 %")
+	assert.Contains(t, v.text("picture"), "The load needs 129 %")
 	assert.Regexp(t, `Broker lost\s*15[45].%`, v.text("case-broker"))
+}
+
+// chartSummary returns the text alternative of the curve.
+func (v *visitor) chartSummary() string {
+	for _, c := range v.find(func(c control) bool { return strings.HasPrefix(c.attribute("aria-label"), "Usage of the fullest disk") }) {
+		return strings.Join(strings.Fields(c.attribute("aria-label")), " ")
+	}
+	return ""
 }

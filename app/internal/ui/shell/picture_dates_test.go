@@ -12,12 +12,12 @@ func TestThePictureOfANewClusterHasTheDateOfItsHeadline(t *testing.T) {
 		"&partitions=24&replication.factor=3&disk="
 	v := visit(t, cluster+"1000GiB")
 	assert.Contains(t, v.text("sentence"), "full after 1 day 8 hours")
-	assert.Contains(t, v.text("picture"), "full after 1 d 8 h")
+	assert.Contains(t, v.text("picture"), "1 d 8 h full")
 	assert.NotContains(t, v.text("picture"), "216")
 
 	v = visit(t, cluster+"7000GiB") // the steps keep up
-	assert.NotContains(t, v.text("picture"), "after 1 d")
-	assert.Contains(t, v.text("picture"), "Full after")
+	assert.NotContains(t, v.text("picture"), "1 d 8 h")
+	assert.Contains(t, v.text("picture"), "216 days full")
 }
 
 func TestTheChartOfAFirstRetentionHasTimes(t *testing.T) {

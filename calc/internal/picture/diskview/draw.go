@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/picture/svgtext"
+	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -34,7 +34,7 @@ type drawing struct {
 // HTML returns the picture as an element of the page, with labels for three ranges of widths. web/style.css sets its size, and
 // shows one set of labels.
 func (p *Picture) HTML() string {
-	const leastHeight = 176
+	const leastHeight, room = 176, 80
 	d := p.layOut(p.Capacity)
 	class := ""
 	if slices.ContainsFunc(p.disks, func(one disk) bool { return one.used() > p.Capacity }) {
@@ -53,7 +53,7 @@ func (p *Picture) HTML() string {
 		if p.counted { // its bars depend on the width
 			sized.shapes()
 		}
-		sized.labels(float64(width), leastHeight)
+		sized.labels(float64(width), leastHeight, room)
 		d.WriteString(sized.String())
 		d.add("</g>")
 	}
@@ -63,8 +63,7 @@ func (p *Picture) HTML() string {
 
 // Drawing returns the picture as the drawing of a card. It has the same scale as each of all, which includes it.
 func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg string, used float64) {
-	const tagHeight = 18
-	axisWidth := 62.0
+	above, room := 8.0, 96.0
 	var top, overflow units.Bytes
 	rows := 0
 	for _, other := range all {
@@ -73,22 +72,28 @@ func (p *Picture) Drawing(all []*Picture) func(width, height float64) (svg strin
 		}
 		top = max(top, other.Capacity)
 		rows = max(rows, other.rows())
-		axisWidth = max(axisWidth, svgtext.Width("*"+other.capacityLabel+"*"))
+		if other.Alarm.Note != "" {
+			above = chart.AboveHeight
+		}
 		for i := range other.disks {
 			overflow = max(overflow, other.disks[i].used())
 		}
 	}
 	if p.counted {
-		axisWidth = 0
+		room = 0
+	}
+	summit := 100.0
+	if overflow > top {
+		summit = min(percent(overflow, top), highest) + tip
 	}
 	return func(width, height float64) (string, float64) {
 		bottom := height - float64(rows*rowHeight)
-		plot := max(bottom-tagHeight, 1) * 100 / max(100, min(percent(overflow, top)+tip, highest+tip))
+		plot := max(bottom-above, 1) * 100 / summit
 		d := p.within(width).layOut(top)
-		d.add("<svg x='%.0f' y='%.1f' width='%.0f' height='%.1f' overflow='visible'>", axisWidth, bottom-plot, width-axisWidth, plot)
+		d.add("<svg y='%.1f' width='%.0f' height='%.1f' overflow='visible'>", bottom-plot, width-room, plot)
 		d.shapes()
-		d.labels(width-axisWidth, plot)
-		d.alarm(width-axisWidth, plot)
+		d.labels(width-room, plot, room)
+		d.alarm(width-room, plot*(100-summit)/100)
 		d.add("</svg>")
 		return d.String(), height
 	}
@@ -144,10 +149,9 @@ func (d *drawing) shapes() {
 	for i := range d.disks {
 		d.disk(i)
 	}
-	if d.counted {
-		return
+	if d.evened > 0 {
+		d.add("<line class='l-changed' x2='100%%' y1='%.2f%%' y2='%.2[1]f%%'></line>", d.y(d.evened))
 	}
-	d.add("<text class='strong' x='-6' y='%.2f%%' dy='4' text-anchor='end'>%s</text>", d.y(d.Capacity), d.capacityLabel)
 	if d.limit == 0 {
 		return
 	}
@@ -193,9 +197,6 @@ func (d *drawing) disk(i int) {
 	d.box("excess", disk.room, used)
 	if percent(used, d.top) > highest {
 		d.add("<svg y='%.1f%%' height='%d%%' viewBox='0 0 2 1' preserveAspectRatio='none'><path class='excess' d='M0 1L1 0 2 1z'></path></svg>", 100.2-highest-tip, tip)
-	}
-	if disk.fullest {
-		d.tag(disk, 50)
 	}
 }
 

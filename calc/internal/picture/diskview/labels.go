@@ -2,10 +2,12 @@ package diskview
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/units"
@@ -16,7 +18,7 @@ const rowHeight = 18
 
 // rows returns the number of rows of labels below the disks.
 func (p *Picture) rows() int {
-	rows := 1
+	rows := 2
 	if p.disks[0].name != nil {
 		rows++
 	}
@@ -26,17 +28,21 @@ func (p *Picture) rows() int {
 	return rows
 }
 
-// labels writes the labels that fit in a viewport of some size in pixels.
-func (d *drawing) labels(width, height float64) {
-	if d.limit > 0 {
-		y := max(d.y(d.limit), d.y(d.Capacity)+100*13/height) // below the capacity, if they are close
-		if y <= 100 {                                         // below the axis are the names of the brokers
-			d.axisLabel(y, 4, answer.Percent(d.limit, d.Capacity))
-		}
-		if (100-y)*height/100 > rowHeight {
-			d.axisLabel(y, 17, "limit") //text:yes
-		}
+// labels writes the labels that fit around a viewport of some size in pixels, which has some room at its right.
+func (d *drawing) labels(width, height, room float64) {
+	lanes := chart.LabelLanes{Bottom: height, Room: room, Stretches: true}
+	if !d.counted {
+		lanes.Beside = []chart.Label{{Y: d.y(d.Capacity) * height / 100, Text: d.capacityLabel, Rank: chart.Major}}
 	}
+	if d.limit > 0 {
+		name := fmt.Sprintf("%s limit", answer.Percent(d.limit, d.Capacity))
+		lanes.Beside = append(lanes.Beside, chart.Label{Y: d.y(d.limit) * height / 100, Text: []string{name}, Rank: chart.Usual})
+	}
+	if d.evened > 0 {
+		even := chart.Label{Y: d.y(d.evened) * height / 100, Text: EvenedNames(d.evened, d.Capacity), Ink: "try-text", Strong: true, Rank: chart.Major}
+		lanes.Beside = append(lanes.Beside, even)
+	}
+	d.WriteString(lanes.SVG(width))
 	disks := d.groups(func(_, _ *disk) bool { return false })
 	d.tags(disks, width)
 	for _, g := range disks {
@@ -44,7 +50,7 @@ func (d *drawing) labels(width, height float64) {
 			d.blockLabels(g, width, height)
 		}
 	}
-	row := 0
+	row := 1
 	if d.disks[0].name != nil && d.names(row, "Disk", disks, width, func(of *disk) []string { return of.name }) {
 		row++
 	}
@@ -58,61 +64,42 @@ func (d *drawing) labels(width, height float64) {
 	}
 }
 
-//text:no
-func (d *drawing) axisLabel(y float64, dy int, label string) {
-	d.add("<text x='-6' y='%.2f%%' dy='%d' text-anchor='end'>%s</text>", y, dy, label)
-}
-
-// alarm writes [Picture.Alarm] on a plate at the foot of the disks.
-//
-//text:no
-func (d *drawing) alarm(width, height float64) {
-	const padding = 8
-	bar, class := d.Alarm, "at-size"
+// alarm writes [Picture.Alarm] above the disks, whose top is at some height in pixels.
+func (d *drawing) alarm(width, top float64) {
+	bar, ink := d.Alarm, "harm-text"
 	if bar.Note == "" {
 		return
 	}
 	if bar.Status != answer.StatusFails {
-		class = "at-limit"
+		ink = "past-text"
 	}
-	text := cmp.Or(bar.Caption, bar.Label) + ": " + bar.Note
-	if svgtext.Width("*"+text+"*")+2*padding > width {
-		text = textfmt.Capital(bar.Note)
-	}
-	plate := svgtext.Width("*"+text+"*") + 2*padding
-	d.add("<rect class='%s' x='%.0f' y='%.0f' width='%.0f' height='20' rx='4'></rect>", class, (width-plate)/2, height-24, plate)
-	d.text("flag-text", 50, 100, -10, text)
+	forms := []string{cmp.Or(bar.Caption, bar.Label) + ": " + bar.Note, textfmt.Capital(bar.Note)}
+	alarm := chart.Label{X: 50, Y: top, Text: forms, Ink: ink, Strong: true, Rank: chart.Major}
+	d.WriteString(chart.LabelLanes{Above: []chart.Label{alarm}, Top: top}.SVG(width))
 }
 
-// tag writes the label above a disk.
-//
-//text:no
-func (d *drawing) tag(disk *disk, x float64) {
-	y := d.y(disk.size)
-	if !disk.lost {
-		y = min(y, d.y(disk.used()))
-		if percent(disk.used(), d.top) > highest {
-			y -= tip
-		}
-	}
-	d.text("tag "+disk.level, x, y, -6, disk.tag)
-}
-
-// tags labels every disk if there is room for all. Otherwise it labels the lost ones, those with new replicas and the emptiest, unless
-// they are too close to another label. The fullest disk always has one.
+// tags labels the disks, but equal levels only once. If there is no room for all, it labels the fullest, the lost ones, those with new
+// replicas and the emptiest, unless they are too close to another label.
 func (d *drawing) tags(disks []group, width float64) {
 	overlap := func(a, b group) bool {
-		return math.Abs(a.centre()-b.centre())*width/100 < (svgtext.Width(a.tag)+svgtext.Width(b.tag))/2+10
+		return math.Abs(a.centre()-b.centre())*width/100 < (svgtext.Width("*"+a.tag+"*")+svgtext.Width("*"+b.tag+"*"))/2+6
 	}
-	var taken, online []group
+	var fullest, online, taken []group
 	crowded := false
 	for i, g := range disks {
 		crowded = crowded || i > 0 && overlap(disks[i-1], g)
 		if g.fullest && !g.lost {
-			taken = append(taken, g)
+			fullest = append(fullest, g)
 		} else if !g.lost {
 			online = append(online, g)
 		}
+	}
+	if fullest != nil && !d.counted && !slices.ContainsFunc(online, func(g group) bool { return g.tag != fullest[0].tag }) {
+		if len(online)+1 == len(disks) && online != nil {
+			d.text("tag of-fullest "+fullest[0].level, 50, 100, 15, fmt.Sprintf("%s each", fullest[0].tag))
+			return
+		}
+		crowded, online = true, nil
 	}
 	if crowded {
 		disks = slices.DeleteFunc(d.groups(func(a, b *disk) bool { return a.lost && b.lost }), func(g group) bool { return !g.lost })
@@ -121,11 +108,17 @@ func (d *drawing) tags(disks []group, width float64) {
 			disks = append(disks, slices.MinFunc(online, func(a, b group) int { return cmp.Compare(percent(a.used(), a.size), percent(b.used(), b.size)) }))
 		}
 	}
-	for _, g := range disks {
-		if !slices.ContainsFunc(taken, func(other group) bool { return overlap(g, other) }) {
-			taken = append(taken, g)
-			d.tag(g.disk, g.centre())
+	for i, g := range slices.Concat(fullest, disks) {
+		if slices.ContainsFunc(taken, func(other group) bool { return overlap(g, other) }) {
+			continue
 		}
+		class := "tag " + g.level //text:no
+		if i < len(fullest) {
+			class += " of-fullest" //text:no
+		}
+		half := 50 * svgtext.Width("*"+g.tag+"*") / width
+		taken = append(taken, g)
+		d.text(class, max(g.centre(), half), 100, 15, g.tag)
 	}
 }
 
@@ -158,11 +151,11 @@ func (d *drawing) names(row int, heading string, groups []group, width float64, 
 		if slices.ContainsFunc(groups, func(g group) bool { return svgtext.Width(forms(g.disk)[form]) > (g.right-g.left)*width/100 }) {
 			continue
 		}
-		if form > 0 && !d.counted { // counts leave no room at the left
-			d.axisLabel(100, top+15, heading)
+		if form > 0 && !d.counted { // counts leave no room at the right
+			d.add("<text x='100%%' dx='10' y='100%%' dy='%d'>%s</text>", top+15, heading) //text:no
 		}
 		for _, g := range groups {
-			if row > 0 {
+			if row > 1 {
 				d.add("<line class='grid' x1='%.2f%%' x2='%.2f%%' y1='100%%' y2='100%%' transform='translate(0 %d)'></line>", g.left, g.right, top+2) //text:no
 			}
 			d.text("disk-name", g.centre(), 100, top+15, forms(g.disk)[form])

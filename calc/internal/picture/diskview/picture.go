@@ -27,8 +27,9 @@ type Picture struct {
 	Capacity units.Bytes // of the largest disk
 	Alarm    answer.Bar  // a card marks its note, such as the date of a full disk
 
-	capacityLabel string
+	capacityLabel []string    // its forms, longest first
 	limit         units.Bytes // of the largest disk; 0 if there is none
+	evened        units.Bytes // the best level that moves can reach on the largest disk, or 0
 	disks         []disk      // from left to right
 	counted       bool        // the heights are numbers of replicas
 	typical       []disk      // of one broker, if all have the same counts
@@ -38,7 +39,7 @@ type Picture struct {
 type disk struct {
 	rack          string   // "" if there is only one
 	broker, name  []string // forms of the labels, longest first; name is nil if every broker has one disk
-	title, tag    string   // the tooltip, and the label above the bar
+	title, tag    string   // the tooltip, and the label below the bar
 	level         string   // the class of the tag
 	fullest, lost bool
 	size          units.Bytes
@@ -106,6 +107,19 @@ func stacked(blocks []block) (merged []block) {
 		}
 	}
 	return merged
+}
+
+// ShowEvened adds the level that evening out the disks can reach, if the answer has one.
+func (p *Picture) ShowEvened(a *answer.Answer) {
+	if peak, size := a.EvenedOut(); size == p.Capacity {
+		p.evened = peak
+	}
+}
+
+// EvenedNames returns the forms of the label of that level.
+func EvenedNames(peak, size units.Bytes) []string {
+	share := answer.Percent(peak, size)
+	return []string{fmt.Sprintf("Evened out: %s at best", share), fmt.Sprintf("Even: %s", share)}
 }
 
 // explain adds an item to the legend, if the picture has that fill.

@@ -38,7 +38,10 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 	largest := slices.MaxFunc(c.Disks, func(a, b answer.PlanDisk) int { return cmp.Compare(a.Size, b.Size) })
 	brokers, omitted := drawnBrokers(c)
 	picture := &Picture{Sentence: p.sentence(c), Omitted: omitted, Capacity: cmp.Or(largest.Size, fullest.Peak, 1), limit: p.limitOf(largest)}
-	picture.capacityLabel = cmp.Or(largest.SizeText, p.units.Size(fullest.Peak))
+	picture.capacityLabel = []string{cmp.Or(largest.SizeText, p.units.Size(fullest.Peak))}
+	if largest.Size > 0 && largest.Maximum <= largest.Size {
+		picture.capacityLabel = []string{fmt.Sprintf("Full: %s", largest.SizeText), largest.SizeText}
+	}
 
 	stable.Sort(brokers, func(a, b []answer.PlanDisk) int {
 		return cmp.Or(len(a[0].Rack)-len(b[0].Rack), cmp.Compare(a[0].Rack, b[0].Rack))
@@ -237,5 +240,8 @@ func (p *Plan) sentence(c answer.PlanCase) report.Words {
 	if !isCounted(fullest) {
 		return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk needs *%s*.", what, peak)
 	}
-	return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk stores *%d more*, and needs *%s*.", what, moved, peak)
+	if moved == 1 {
+		return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk stores *1 more replica*, and needs *%s*.", what, peak)
+	}
+	return sentence("%s is lost, and you reassign only its replicas. Then the fullest disk stores *%d more replicas*, and needs *%s*.", what, moved, peak)
 }

@@ -66,7 +66,7 @@ func (r *Reservation) Picture(kind sizing.Kind) *Picture {
 		return nil
 	}
 	p := &Picture{Capacity: cmp.Or(r.Storage, max(reserved, used, 1)), limit: r.Limit, Sentence: sentence("The topics reserve *%s*.", size(reserved))}
-	p.capacityLabel = size(p.Capacity)
+	p.capacityLabel = []string{size(p.Capacity)}
 	bar := r.bar("Reserved", Reserved, p.Capacity, true)
 	if r.Rejected >= 0 {
 		bar.level = full

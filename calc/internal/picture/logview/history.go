@@ -318,14 +318,14 @@ func (h *History) Cursor(r *Row) string {
 	return c.String()
 }
 
-// markChange draws the moment of the change. If there is room, its name is on the side that a replay does not cross.
+// markChange draws the moment of the change, with its name above the plot.
 func (h *History) markChange(c *canvas) {
 	c.open("svg", "x", share(h.x(h.change)), "overflow", "visible")
 	c.path("retention-line", from(0, -16).down(plotHeight))
 	if h.x(h.change) > .25 {
-		c.text("", -6, plotHeight-8, end, "*Change*")
+		c.text("", -6, -1, end, "*Change*")
 	} else {
-		c.text("halo", 6, plotHeight-8, start, "*Change*")
+		c.text("", 6, -1, start, "*Change*")
 	}
 	c.close("svg")
 }

@@ -99,14 +99,12 @@ func (d *drawing) arrow(top, height float64) {
 	y, room := bottom+18, d.width
 	pin := d.x(w.Oldest.Near)
 	target := pin
+	line := d.x(limit.Line) // it continues below the row, so no label may cross it
 	var forms []string
 	switch {
 	case w.Reason == Writing && w.Step != units.Never:
 		pin = d.x(w.Oldest.Far())
 		target = clamp(d.x(min(w.Oldest.Far()+d.log.written(w.Step-d.At), d.config.SegmentBytes)), 0, pin)
-		if line := d.x(limit.Line); limit.Key != "" && pin < line {
-			room = line
-		}
 		soon := fmt.Sprintf("rolls in *%s*", d.in(w.Step))
 		forms = []string{soon + d.rollCause(), soon, "*" + d.in(w.Step) + "*"}
 		d.path("ghost", from(pin, top).across(target).down(y+5).from(target, bottom).across(pin))
@@ -149,10 +147,16 @@ func (d *drawing) arrow(top, height float64) {
 	}
 	d.path("pointer", shaft)
 	d.element("circle.pin", "cx", number(pin), "cy", number(bottom), "r", "4")
-	right := svgtext.Fit(room-pin-12, forms...)
+	after := pin + 8
+	if limit.Key != "" && pin < line && line-pin < room-line && w.Reason != Writing {
+		after = line + 6
+	} else if limit.Key != "" && pin < line {
+		room = line
+	}
+	right := svgtext.Fit(room-after-4, forms...)
 	left := svgtext.Fit(target-8, forms...)
 	if len(right) > len(left) || len(right) == len(left) && pin > target {
-		d.text("", pin+8, y+4, start, right)
+		d.text("", after, y+4, start, right)
 	} else {
 		d.text("", target-8, y+4, end, left)
 	}

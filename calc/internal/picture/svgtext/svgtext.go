@@ -3,9 +3,9 @@ package svgtext
 
 import (
 	"strings"
-	"unicode/utf8"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/report"
 )
@@ -27,18 +27,7 @@ func Marked(text string) (words report.Words) {
 }
 
 // Width estimates the width of a label in a wide font. Text is never measured, because a card has no browser.
-func Width(label string) (width float64) {
-	for _, word := range Marked(label) {
-		each := 6.5
-		if word.Strong {
-			each = 7.7
-		} else if word.Code {
-			each = 7
-		}
-		width += each * float64(utf8.RuneCountInString(word.Text))
-	}
-	return width
-}
+func Width(label string) float64 { return chart.TextWidth(Marked(label)) }
 
 // Fit returns the first form of a label that fits, or "".
 func Fit(room float64, forms ...string) string {
