@@ -78,7 +78,7 @@ func (s *Scenario) simulateLogs(progress func(at units.Millis) bool) *partitionL
 				spent = t
 			}
 			// The profile has the maximum size in each interval, the daily writes, and the second copy that a cleaning makes.
-			_, high := axis.Series(t, s.sparseFiles)
+			_, high := s.site().StandIn.Series(axis, t, s.sparseFiles)
 			profiles[i] = usage.NewProfile(high)
 			peaks[i] = t.Peak()
 			profiles[i].Daily = usage.DailyWrites(units.Bytes(intmath.MulDiv(daily, classes[i].scale.num, classes[i].scale.den)), t.AtPeak())

@@ -21,6 +21,7 @@ func (s *Scenario) applyStandIn() {
 		return
 	}
 	s.log = site.StandIn.Apply(s.log)
+	s.broker.InitialTaskDelay = site.StandIn.FirstCheck(s.log, s.broker.InitialTaskDelay)
 	for i, step := range s.steps {
 		if change, ok := step.Do.(sim.Configure); ok {
 			change.Log = site.StandIn.Apply(change.Log)
