@@ -103,10 +103,9 @@ func TestLongHistories(t *testing.T) {
 		written
 		low, mean, high float64
 	}{
-		"a daily cycle does not widen the range":   {written{age: 7 * day, rate: daily}, 100, 100, 100},
-		"a fall that the week before did not have": {written{age: 7 * day, rate: since(2*day, 140, 70)}, 70, 70, 70},
-		"a rise":                              {written{age: 7 * day, rate: since(30*hour, 50, 150)}, 150, 150, 150},
-		"traffic before the last week is old": {written{age: 40 * day, rate: since(10*day, 10, 100)}, 100, 100, 100},
+		"a daily cycle does not widen the range": {written{age: 7 * day, rate: daily}, 100, 100, 100},
+		"a rise":                                 {written{age: 7 * day, rate: since(30*hour, 50, 150)}, 150, 150, 150},
+		"traffic before the last week is old":    {written{age: 40 * day, rate: since(10*day, 10, 100)}, 100, 100, 100},
 	} {
 		t.Run(name, func(t *testing.T) {
 			test.history = true
@@ -338,4 +337,21 @@ func TestSmallRecordsAreNoRepeatedKeys(t *testing.T) {
 	assert.InEpsilon(t, 20_000, unique.Throughput.Mean.PerSecond(), 0.01)
 	assert.True(t, silent(5000, records*200).Keys.Repeat, "the first records were removed")
 	assert.True(t, silent(0, records*5).Keys.Repeat, "no record is that small")
+}
+
+// The last week has five days at 140, and two at 70.
+func TestAFallEntersTheWeekAndMayLast(t *testing.T) {
+	w := written{age: 7 * day, history: true, rate: func(age units.Millis) float64 {
+		if age < 2*day {
+			return 70
+		}
+		return 140
+	}}
+
+	listed := estimate.Topics(w.topic(snapshot.Partition{Logs: []snapshot.Log{w.list()}}))[0]
+	for _, e := range []estimate.Topic{w.scan(nil), listed} {
+		assert.InEpsilon(t, 120, float64(e.Throughput.Mean)/864e5, 0.03) // a listing shows six whole days
+		assert.InEpsilon(t, 70, float64(e.Throughput.Low)/864e5, 0.2)
+		assert.InEpsilon(t, 70, float64(e.IfFallLasts.Mean)/864e5, 0.02)
+	}
 }

@@ -21,6 +21,8 @@ import (
 type Logs struct {
 	model func() *model // nil for settings that the question reports as invalid
 	upper bool
+	// fallsLast continues each topic at the level of its recent fall, if it has one.
+	fallsLast bool
 }
 
 // Lender makes the [Logs] of a scenario and its variants, which share their simulations. The zero value is ready for use.
@@ -46,6 +48,9 @@ func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []
 
 // AtUpperEnd returns the same logs at the upper end of their traffic.
 func (l *Logs) AtUpperEnd() *Logs { return &Logs{model: l.model, upper: true} }
+
+// IfFallsLast is [Logs.AtUpperEnd] if no recent fall of the traffic ends.
+func (l *Logs) IfFallsLast() *Logs { return &Logs{model: l.model, upper: true, fallsLast: true} }
 
 func (l *Logs) topic(name string) *topic {
 	if m := l.model(); m != nil {
@@ -126,6 +131,9 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	r := *p.fullest()
 	r.partition = &p
 	r.pause = pause{} // it stands for all replicas; [Logs.Observed] reports the pause
+	if l.fallsLast && t.hasFallen() {
+		r = *r.ifFallLasts()
+	}
 	buffer := slices.Grow(f.usage[:0], len(m.times))[:len(m.times)]
 	*f = forecaster{model: &m, usage: buffer, sizeSeries: f.sizeSeries, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
 	u := f.usageOf(&r, &config)
@@ -165,13 +173,15 @@ type Observed struct {
 	Gaps     []gap.Gap
 	// Doubt says why a log may hide the traffic that would fill a disk. It is nil if none can.
 	Doubt brief.Part
+	// Days are the days of traffic that the forecast rests on. It is nil if a log shows a week.
+	Days brief.Part
 	// Unmodeled reports that some topic keeps its size only because its storage is not simulated.
 	Unmodeled bool
 }
 
 // Observed returns what the answers to other questions must say as well. free is the room that their fullest disk has
-// left at its peak; it is not positive if there is none, or no disk.
-func (l *Logs) Observed(free units.Bytes) (o Observed) {
+// left at its peak; it is not positive if there is none, or no disk. named is a fall that the answer describes, or nil.
+func (l *Logs) Observed(free units.Bytes, named *Fall) (o Observed) {
 	m := l.model()
 	if m == nil {
 		return o
@@ -202,7 +212,8 @@ func (l *Logs) Observed(free units.Bytes) (o Observed) {
 		o.Limited = f.ID == RetentionBlocked && log.RetentionBytes >= 0 && !log.RemoteStorage
 		o.Findings = []string{sentences(f.Cause, f.Evidence)}
 	}
-	changes, _ := m.observations() // of the throughput
+	changes, _ := m.observationsWithout(func(t *topic) bool { return named != nil && named.Topic == t.Name })
+	o.Days = m.seenDays()
 	o.Findings = append(o.Findings, changes...)
 	if i := slices.IndexFunc(r.Findings, Finding.isPause); i >= 0 {
 		o.Findings = append(o.Findings, sentences(r.Findings[i].Title+".", r.Findings[i].Evidence))

@@ -100,6 +100,9 @@ func (m *model) gapsOf(v *volume) (all []volumeGap) {
 	} else if v.total == 0 {
 		return append(all, volumeGap{"capacity", gap.Gap{Missing: "the capacity of " + where, Of: where, Next: capacity, About: gap.Capacity}})
 	}
+	if v.fall != nil {
+		all = append(all, volumeGap{"fall", fallGap(v.fall.topics)})
+	}
 	if unread := m.unreadConfigs(v); unread != nil {
 		add("configs", "the retention of "+firstOf(unread, 2), m.toCollect(configsCommand), snapshot.GapTopicConfig)
 	}

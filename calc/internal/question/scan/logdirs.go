@@ -67,6 +67,8 @@ func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
 		reach(func(i int) units.Bytes { return u[i].low })}
 	verdict := Fits
 	switch {
+	case full.Earliest != nil && m.fitsAfter(v.fall, v, u): // it fills up only if a recent fall ends
+		verdict, full.Latest = Unknown, nil
 	case full.Latest != nil: // even the lowest throughput fills it
 		verdict = Fills
 		full.Earliest = new(min(*full.Earliest, *full.Latest)) // both are interpolated, so they are kept in order

@@ -46,6 +46,7 @@ func (v *volume) room() units.Bytes { return sum(v.replicas, v.usable) }
 
 // lookFurther adds the risks that have too little evidence for an alarm: the usage if a rise lasts (v.lasting), the early notice for that,
 // the topics whose unseen traffic could fill the volume (v.doubtful), and a batch that could fill it if it did not end (v.batch).
+// It also finds the falls of the traffic that withdraw an alarm (v.fall).
 func (f *forecaster) lookFurther(v *volume) {
 	// A time needs the capacity, and the throughput of every topic on the volume.
 	if v.total == 0 || v.unmeasured != nil {
@@ -56,7 +57,7 @@ func (f *forecaster) lookFurther(v *volume) {
 		if b := f.batchOn(v); b != nil && b.fullIn < *full/2 {
 			v.batch = b
 		}
-		v.doubtful = f.suddenTopics(v, *full)
+		v.doubtful, v.fall = f.suddenTopics(v, *full), f.fallOn(v)
 		v.lasting, _ = f.ifLasting(v, traffic.Worst, traffic.High, (*level).highest)
 		return
 	}

@@ -208,7 +208,7 @@ func TestABrokerWithACompleteFileIsNotAskedAgain(t *testing.T) {
 	t.Parallel()
 	b, _, screen := scanOf(t, []string{healthy.file(2)})
 	assert.Equal(t, answer.StatusUnknown, b.Status)
-	assert.Equal(t, "Broker 2 is 27 % full, and does not fill up within 30 days", b.Headline)
+	assert.Equal(t, "Broker 2 is 27 % full, and does not fill up within 30 days; this assumes the traffic of Monday", b.Headline)
 	assert.Equal(t, "Brokers 1 and 3 were not checked.", b.Cause)
 	assert.Equal(t, "Run the script on brokers 1 and 3, and add its output.", b.Request.Help)
 	assert.Equal(t, "2 /data/kafka", b.Bars[0].Label)

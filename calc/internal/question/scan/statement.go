@@ -93,6 +93,9 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now units.Millis) (bri
 		entry.Despite = append(entry.Despite, brief.Open{Gap: g})
 	}
 	entry.Caveat = cmp.Or(unchecked, r.caveat(scanGaps, st.dir == nil))
+	if r.Decided() || st.dir != nil && st.dir.Verdict == Fits {
+		entry.Clause = r.model.seenDays()
+	}
 	return entry, st.finding, beside
 }
 

@@ -123,6 +123,7 @@ func scenarioOf(snapshot []byte) *answer.Scenario {
 // score counts the results of some clusters.
 type score struct {
 	fills, found, inRange, healthy, falseAlarms int
+	open                                        int // healthy, and unknown because of a fall
 	linearFound, linearAlarms                   int
 	widths, peakErrors                          []float64
 }
@@ -135,8 +136,8 @@ func quantile(values []float64, q float64) float64 {
 }
 
 func (s *score) String() string {
-	return fmt.Sprintf("found %d/%d, false alarms %d/%d, in range %d, width %.0f %%, peak error %.1f and %.1f %%; predict_linear %d and %d",
-		s.found, s.fills, s.falseAlarms, s.healthy, s.inRange, 100*quantile(s.widths, 0.5), 100*quantile(s.peakErrors, 0.5),
+	return fmt.Sprintf("found %d/%d, false alarms %d/%d, unknown %d, in range %d, width %.0f %%, peak error %.1f and %.1f %%; predict_linear %d and %d",
+		s.found, s.fills, s.falseAlarms, s.healthy, s.open, s.inRange, 100*quantile(s.widths, 0.5), 100*quantile(s.peakErrors, 0.5),
 		100*quantile(s.peakErrors, 0.9), s.linearFound, s.linearAlarms)
 }
 
@@ -190,8 +191,13 @@ func (s *score) add(c trial, d answer.ScanLogDir, alarm bool) {
 	linear := predictLinear(c.usage[:recorded/step+1]) > float64(c.capacity)
 	full := units.Millis(int64(slices.IndexFunc(c.usage, func(used int64) bool { return used >= c.capacity }))*step - recorded)
 	if c.peak < c.capacity {
-		s.healthy, s.peakErrors = s.healthy+1, append(s.peakErrors, max(float64(*d.Peak)/float64(c.peak)-1, 1-float64(*d.Peak)/float64(c.peak)))
-		count(&s.falseAlarms, d.Verdict != "fits")
+		s.healthy++
+		if !c.mayRecover { // the peak is that after a recovery
+			s.peakErrors = append(s.peakErrors, max(float64(*d.Peak)/float64(c.peak)-1, 1-float64(*d.Peak)/float64(c.peak)))
+		}
+		isOpen := c.mayRecover && d.Verdict == "unknown"
+		count(&s.open, isOpen)
+		count(&s.falseAlarms, d.Verdict != "fits" && !isOpen)
 		count(&s.linearAlarms, linear)
 		return
 	}
@@ -223,6 +229,9 @@ func TestBacktest(t *testing.T) {
 			planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
 			require.NoError(t, err)
 			assert.Equal(t, a.Status, planned.Status, "%s %d: scan and cluster", family.name, i)
+			if c.mayRecover && d.Verdict == "unknown" {
+				assert.Contains(t, a.Brief().Cause, "of its usual traffic", "%s %d", family.name, i)
+			}
 			if c.undecidable {
 				undecidable.add(c, d, alarm)
 				continue
