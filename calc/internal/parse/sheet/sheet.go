@@ -241,7 +241,7 @@ func (r *reader) failRow(t *table, read *reading) {
 		}
 		c.noUnit = c.noUnit || v.noUnit
 		if !v.noUnit && v.problem.Value != "" {
-			text = textfmt.Shown(v.problem.Value) + ": " + text
+			text = textfmt.Shown(kafkaconf.WithoutComment(v.problem.Value)) + ": " + text
 		}
 		r.fail(fmt.Errorf("row %d, column %q: %s", read.number, textfmt.Clip(c.header, names.Longest), text))
 	}
