@@ -518,11 +518,11 @@ func (c *MetadataCheck) least(topics []*RemoteCourse) LeastRetention {
 }
 
 // ahead returns how far a record's timestamp can be ahead of the clock at any time. That is the broker's limit or, without one,
-// the maximum in the topic's traffic.
+// the maximum in the topic's traffic. A broker without a limit also accepts all that the default of Kafka 4.0 does.
 func (t *TieredTopic) ahead() (most units.Millis) {
 	for _, limit := range t.futureLimits() {
 		if limit == units.Never {
-			limit = t.Scenario.MostAhead()
+			limit = max(t.Scenario.MostAhead(), units.Hour)
 		}
 		most = max(most, limit)
 	}
