@@ -115,7 +115,7 @@ func TestADenseSeriesRepeatsWithItsTotal(t *testing.T) {
 
 func TestASeriesForSeveralPartitionsNamesItsScope(t *testing.T) {
 	t.Parallel()
-	files := []inventory.Source{{Name: "in.csv", Data: []byte("hours,BytesInPerSec\n0,1000\n12,2000\n")}}
+	files := []inventory.Source{{Name: "in.csv", Data: []byte("hours,bytes/s\n0,1000\n12,2000\n")}}
 	says := func(partitions, scope string) bool {
 		s := answer.Load(answer.Input{Files: files, SeriesScope: scope, Settings: pairs("retention=1d partitions=" + partitions)})
 		return strings.Contains(allText(ask(t, s, answer.Size{AnswerOnly: true}).Brief()), "--series-scope topic")
@@ -124,4 +124,22 @@ func TestASeriesForSeveralPartitionsNamesItsScope(t *testing.T) {
 	assert.False(t, says("1", ""))
 	assert.False(t, says("12", "partition"))
 	assert.False(t, says("12", "topic"))
+}
+
+func TestGuardsAMetricOfATopicIsNeverReadPerPartition(t *testing.T) {
+	t.Parallel()
+	for _, column := range []string{"BytesInPerSec", "MessagesInPerSec", "rate(kafka_server_brokertopicmetrics_bytesin_total[5m])"} {
+		file := inventory.Source{Name: "in.csv", Data: []byte("hours," + column + "\n0,1000\n12,2000\n")}
+		problem := func(settings, scope string) error {
+			s := answer.Load(answer.Input{Files: []inventory.Source{file}, SeriesScope: scope, Settings: pairs("retention=1d " + settings)})
+			_, err := answer.Ask(t.Context(), s, answer.Size{AnswerOnly: true})
+			return err
+		}
+		for _, settings := range []string{"partitions=12", "brokers=6"} { // an assumed count follows the brokers
+			assert.ErrorContains(t, problem(settings, ""), "--series-scope topic, or --series-scope partition", column)
+		}
+		assert.NoError(t, problem("partitions=12", "topic"), column)
+		assert.NoError(t, problem("partitions=12", "partition"), column)
+		assert.NoError(t, problem("partitions=1", ""), column)
+	}
 }

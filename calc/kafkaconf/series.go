@@ -29,6 +29,9 @@ type Series struct {
 	Rows     int64        // that were used
 	Pieces   []Piece
 	Notices  []Notice // skipped rows and every interpretation that may be wrong; show them to the user
+	// TopicMetric is the name of the column if that is a metric which Kafka does not have per partition, or else "". A saved plan
+	// leaves it out, because its scope was decided when it was saved.
+	TopicMetric string `json:"-"`
 }
 
 // Piece is a period and its traffic. Merging rows into pieces preserves the total, which is rounded down once.
@@ -355,7 +358,7 @@ func (s *seriesReader) finish() (*Series, error) {
 		s.addLastRow(s.last)
 	}
 	l := s.layout
-	series := &Series{Unit: l.unit.kind, Absolute: l.clock.absolute(), Rows: s.rows}
+	series := &Series{Unit: l.unit.kind, Absolute: l.clock.absolute(), Rows: s.rows, TopicMetric: l.topicMetric}
 	if series.Absolute {
 		series.Epoch = min(s.first, s.last.time) - l.clock.shift
 	}

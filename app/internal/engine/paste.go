@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -28,15 +29,25 @@ type pasted struct {
 
 func (j *job) readPasted() pasted {
 	version, _ := units.ParseVersion(j.Settings.Get("kafka.version"))
-	loaded := answer.Load(answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true, ReadOnlyInventory: true,
+	in := answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true, ReadOnlyInventory: true,
 		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 			options.Version = version // its bounds apply, unless the files name another
 			return j.read(sources, options)
-		}})
+		}}
+	loaded := answer.Load(in)
+	var problems []string
+	if inv := loaded.Inventory(); len(inv.Series) == 1 && inv.Series[0].Series.TopicMetric != "" { // the page has no field for a scope
+		in.SeriesScope = "topic"
+		if len(inv.Topics) == 0 {
+			in.Settings = []core.Pair{{Key: "partitions", Value: cmp.Or(j.Settings.Get("partitions"), "1")}}
+		}
+		loaded = answer.Load(in)
+		problems = append(problems, fmt.Sprintf("Column '%s' measures the whole topic, so it was divided among the partitions. "+
+			"Paste it again if you change their number.", inv.Series[0].Series.TopicMetric))
+	}
 	s, err := loaded.Link()
 	inv := loaded.Inventory()
 	described := len(inv.Files) < len(j.Files)
-	var problems []string
 	if invalid, ok := errors.AsType[*answer.Invalid](err); ok {
 		for _, p := range invalid.Problems {
 			problems = append(problems, view.Sentence(p.Text))

@@ -57,6 +57,10 @@ func (l *loader) addSeries() {
 	case l.SeriesScope == "topic":
 		t.wholeSeries = series
 		t.shareSeries()
+	case l.SeriesScope == "" && fromFile && all[0].Series.TopicMetric != "" && (t.Partitions > 1 || t.unset.partitions):
+		l.reject("", &units.FieldError{Key: "--series", Value: all[0].File,
+			Problem: fmt.Sprintf("column '%s' needs a scope, because Kafka has no such metric per partition", all[0].Series.TopicMetric),
+			Hint:    "add --series-scope topic, or --series-scope partition if you have divided it by the partition count"})
 	case l.SeriesScope == "" && fromFile && t.Partitions > 1:
 		l.assume(SeriesScopeFlag, "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
 			"as BytesInPerSec does, the throughput is %d times too high. Use --series-scope topic.", t.Partitions))
