@@ -78,6 +78,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	e.warnOfThroughput(ctx, r.solved(), r.today, format)
 	if format == KafkaTopics {
 		e.headFullDisk()
+		e.headAwaited()
 	}
 	return e, err
 }

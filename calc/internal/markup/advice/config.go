@@ -230,5 +230,12 @@ const DeletesComment = "# This script can delete records permanently.\n"
 // FillsComment is like [DeletesComment], for a script whose change fills a disk.
 const FillsComment = "# This change can fill a disk.\n"
 
+// These are like [DeletesComment], for a script that fills today's disks without the rest of its change.
+const (
+	DisksFirstComment   = "# Add the new disk space first. Without it, this script can fill a disk.\n"
+	BrokersFirstComment = "# Add the new brokers and reassign replicas to them first. Without them, this script can fill a disk.\n"
+	MovesFirstComment   = "# Reassign the replicas first. Without that, this script can fill a disk.\n"
+)
+
 // ThroughputFirstComment is like [DeletesComment], for a change that counts on a lower throughput.
 const ThroughputFirstComment = "# Lower the throughput first. This change does not fit until the producers write less.\n"
