@@ -2,6 +2,7 @@ package figure
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/regexp"
@@ -19,15 +20,14 @@ var Dollars = Currency{Name: "USD"} //text:no
 //text:no
 var (
 	leadingCurrency  = regexp.MustCompile(`^([A-Z]{0,2}\p{Sc}|[A-Za-z]{3})\s*([-.,\d].*)$`)
-	trailingCurrency = regexp.MustCompile(`^(.*\d[.,]?[kKM]??)\s*(\p{Sc}|[A-Za-z]{3})$`)
+	trailingCurrency = regexp.MustCompile(`^(.*\d[.,]?[kKM]??)\s*(\p{Sc}|[A-Za-z]{3}|元|円|zł|Kč|kr|Ft)$`)
 	codeOfSymbol     = map[string]string{"$": "USD", "US$": "USD", "€": "EUR", "£": "GBP"}
 )
 
 // CutCurrency splits a price such as 400USD, €0.08 or "0,08 €". A unit of three letters, such as GiB, is no currency. A text without one
 // stays as it is.
 func CutCurrency(typed string) (number string, _ Currency) {
-	text, _ := CutRemark(TrimMarkup(strings.Map(toASCII, typed)))
-	text = strings.TrimSpace(TrimEstimate(strings.TrimSpace(text)))
+	text := strings.TrimSpace(TrimEstimate(PlainPrice(typed)))
 	if m := leadingCurrency.FindStringSubmatch(text); m != nil && Lookup(m[1]).Class == 0 {
 		return m[2], Currency{Name: m[1], Leads: true}
 	}
@@ -37,8 +37,19 @@ func CutCurrency(typed string) (number string, _ Currency) {
 	return typed, Currency{}
 }
 
+// PlainPrice returns a price without markup, and with the digits and single spaces of ASCII.
+func PlainPrice(typed string) string {
+	return strings.Join(strings.Fields(TrimMarkup(strings.Map(toASCII, typed))), " ")
+}
+
+// HasDecimalPoint reports whether prices in a currency are written as 1,200.50 wherever it is used.
+func (c Currency) HasDecimalPoint() bool {
+	return slices.Contains([]string{"USD", "GBP", "JPY", "CNY", "RMB", "INR", "KRW", "AUD", "A$", "¥", "円", "元", "₹", "₩"}, c.code()) //text:no
+}
+
 // CurrencyOf returns the currency of a price.
 func CurrencyOf(text string) Currency {
+	text, _ = CutRemark(PlainPrice(text))
 	_, currency := CutCurrency(text)
 	return currency
 }

@@ -22,6 +22,9 @@ func (g *Goals) setPrice(p core.Pair) *units.FieldError {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
 	number, currency := figure.CutCurrency(p.Value)
+	if currency.Differs(figure.Dollars) && p.Key == goal.Price { // a GiB costs thousands of VND
+		most, hint = 100_000, "use a number above 0 and up to 100,000"
+	}
 	price, err := units.ParseScaled(number, money.Scale, false)
 	if err != nil || price == 0 || price > most*money.Scale {
 		return invalid(p, "is not a valid price", hint)
@@ -31,11 +34,18 @@ func (g *Goals) setPrice(p core.Pair) *units.FieldError {
 	return nil
 }
 
+// leastBrokerPrice is below the monthly price of any broker, and above the hourly price of most.
+const leastBrokerPrice = 5 * money.Scale
+
 // checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
 func (s *Scenario) checkPrices() {
 	if price := valueOf(s.Settings, goal.BrokerPrice); price != "" && !names.HasKey(s.Settings, goal.Price) {
 		s.InvalidGoals = append(s.InvalidGoals, invalid(core.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
+	}
+	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice {
+		typed := valueOf(s.Settings, goal.BrokerPrice)
+		s.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
 	}
 	if problem := secondCurrency(s.Settings, s.Settings); problem != nil {
 		s.InvalidGoals = append(s.InvalidGoals, problem)
