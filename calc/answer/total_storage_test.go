@@ -41,16 +41,16 @@ func TestTotalStorageEqualsItsShareOnEachBroker(t *testing.T) {
 	}
 }
 
-func TestOnlyAivenAndTencentDivideStorage(t *testing.T) {
+func TestTheTableOfServicesDividesStorage(t *testing.T) {
 	t.Parallel()
 	isBreach := map[string]bool{}
 	for _, row := range ask(t, load("storage=600GB"+threeFullBrokers), answer.Service{ID: "all"}).Detail.([]provider.Row) {
 		isBreach[row.Service.ID] = isBreach[row.Service.ID] || row.Verdict.Breach()
 	}
-	for service, divides := range map[string]bool{"aiven": true, "tencent-ckafka": true, "amazon-msk": false, "huawei-dms": false} {
-		assert.Equal(t, divides, isBreach[service], service)
+	for _, service := range []string{"aiven", "tencent-ckafka", "amazon-msk", "huawei-dms", "yandex"} {
+		assert.True(t, isBreach[service], service)
 		a := ask(t, loadOnService(service, "storage=600GB"+threeFullBrokers), answer.Service{ID: service})
-		assert.Equal(t, divides, a.Status == answer.Fails, service)
+		assert.Equal(t, answer.Fails, a.Status, service)
 	}
 }
 

@@ -35,7 +35,7 @@ var options = []Option{
 	{Key: "plan", Label: "Plan", Kind: core.KindWord, Doc: "Plan of the service. The default is the first plan listed."},
 	{Key: "storage", Label: "Instance storage", Kind: core.KindSize, Least: 1, Most: maxDisk,
 		Doc: "Storage size of the instance. On IBM Event Streams this is the usable storage, which excludes replicas. " +
-			"On Aiven and Tencent CKafka, today's brokers share it."},
+			"Where each broker has its own disk, today's brokers share it."},
 	{Key: "throughput", Label: "Throughput (MB/s)", Kind: core.KindCount, Least: 1, Most: 1_000_000,
 		Doc: "Purchased throughput in MB/s, ingress plus egress. IBM Event Streams offers 150, 300 and 450."},
 	{Key: "units", Label: "Units", Kind: core.KindCount, Default: "1", Least: 1, Most: 1000,
