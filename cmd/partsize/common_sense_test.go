@@ -251,6 +251,14 @@ func TestCommonSense(t *testing.T) {
 			c.checkLaws(t)
 		})
 	}
+	for name, check := range futureLaws {
+		for seed := range uint64(testsize.Pick(2, 8)) {
+			t.Run(fmt.Sprintf("%s %d", name, seed), func(t *testing.T) {
+				t.Parallel()
+				check(t, rand.New(rand.NewPCG(seed, 1)))
+			})
+		}
+	}
 }
 
 func (c crossed) checkLaws(t *testing.T) {
