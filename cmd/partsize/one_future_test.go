@@ -234,7 +234,7 @@ func checkRetentionInSale(t *testing.T, r *rand.Rand) {
 		factor, today := float64(kept+2*min(kept, 4))/7, l.on(0)
 		peak := today*factor + (l.on(304)-today)*max(factor, 1)
 		i := slices.IndexFunc(b.Bars, func(bar answer.Bar) bool { return !bar.Aside })
-		assert.InDelta(t, max(peak, today), float64(b.Bars[i].Peak)/l.disk/1e7, 1+peak/40, line)
+		assert.InDelta(t, peak, float64(b.Bars[i].Peak)/l.disk/1e7, 1+peak/40, line)
 	}
 }
 
