@@ -40,6 +40,9 @@ func (p *Placement) SpreadOfGrowth() (s Spread, fastest int64) {
 	most := slices.Max(levels)
 	s.parts = make(map[DirID]int64, len(levels))
 	fastest = intmath.MulDivUp(overAverage(most, levels), WholeGrowth, skew)
+	if o := p.occupied; o != nil && o.ListedSum > 0 && o.ListedSum < sumOfSizes(levels) { // each rack counts as the one with the fullest disk
+		fastest = intmath.MulDivUp(fastest, int64(sumOfSizes(levels)), int64(o.ListedSum))
+	}
 	for _, b := range p.Brokers {
 		for _, dir := range b.Dirs {
 			s.parts[DirID{b.ID, dir.Path}], levels = intmath.MulDivUp(int64(levels[0]), WholeGrowth, int64(most)), levels[1:]
