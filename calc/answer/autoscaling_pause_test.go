@@ -70,19 +70,18 @@ func TestALongHeadlineKeepsItsDateAndItsPause(t *testing.T) {
 	q := asked{settings: "disk=1TB disk.used=55% disk.growth=300GB/day disk.max=16TB retention=7d ", with: "retention=5d"}
 	// At this growth, the disk holds under two days of records, so the shorter retention frees nothing.
 	assert.Regexp(t, `deletes records.*full after 2 days.*, if autoscaling pauses for 24 hours between steps$`, headlineOfScaled(t, q))
-	assert.Contains(t, q.on(t, "brokers=3 ").Brief().Reading, "if all used space follows")
+	assert.Contains(t, q.on(t, "brokers=3 ").Brief().Reading, "if all used space has this retention")
 }
 
-func TestTheProvisoOfAServiceYieldsToTheUsedSpace(t *testing.T) {
+func TestADateKeepsTheProvisoOfAServiceAndTheConditionOfItsCut(t *testing.T) {
 	t.Parallel()
 	today := answer.Load(answer.Input{Service: "aiven", Settings: pairs("brokers=3 disk=1200GiB disk.used=77% disk.growth=4GiB/day retention=14d")})
 	assert.Contains(t, ask(t, today, answer.Cluster{}).Brief().Headline, "unless autoscaling")
 	changed, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("retention=10d")...))
 	require.NoError(t, err)
 	b := changed.Brief()
-	assert.Contains(t, b.Headline, "if all used space follows")
-	assert.NotContains(t, b.Headline, "unless")
-	assert.Contains(t, b.Reading, "unless autoscaling")
+	assert.Equal(t, 1, strings.Count(b.Headline+b.Reading, "unless autoscaling"))
+	assert.Contains(t, b.Reading, "if all used space has this retention")
 }
 
 func TestAnAssumedTargetIsListed(t *testing.T) {

@@ -88,9 +88,13 @@ func TestConfirmingASteadyUsageChangesNoFigure(t *testing.T) {
 	for _, today := range []string{forms["measured"], forms["usage"], forms["measured"] + state} {
 		for change, status := range map[string]string{"orders:retention=5d": "ok", "orders:retention=11d": "tight"} {
 			open, confirmed := comparedClusters(t, today, change), comparedClusters(t, today+" today=steady-state", change)
-			assert.Equal(t, "unknown", open.Status, today)
 			assert.Equal(t, status, confirmed.Status, today)
-			assert.Equal(t, confirmed.Headline+", if no topic is still filling up", open.Headline)
+			if status == "ok" {
+				assert.Equal(t, "unknown", open.Status, today)
+				assert.Equal(t, confirmed.Headline+", if today's usage has stopped growing", open.Headline)
+			} else { // a verdict above the limit asks for nothing
+				assert.Equal(t, [2]string{status, confirmed.Headline}, [2]string{open.Status, open.Headline}, today)
+			}
 			assert.Equal(t, open.Bars, confirmed.Bars, today)
 			assert.Equal(t, open.Fixes, confirmed.Fixes, today)
 		}

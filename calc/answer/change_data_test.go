@@ -51,7 +51,7 @@ func TestAShorterRetentionFreesAPartOfTodaysSize(t *testing.T) {
 	}
 	used := change(t, "brokers=3 disk=1TB disk.used=50% retention=10d today=steady-state", "retention=2d")
 	assert.InEpsilon(t, 1200, sizeAfter(t, "frees about", used), 0.02)
-	assert.Contains(t, used.Headline, "if all used space follows this change")
+	assert.Contains(t, used.Findings, "This assumes that all used space has this retention.")
 }
 
 func TestNothingIsFreedUnlessMeasuredRecordsAreOldEnough(t *testing.T) {

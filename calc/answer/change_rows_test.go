@@ -128,9 +128,10 @@ func TestHeadlineOfALossKeepsTheNewDateAndItsConditions(t *testing.T) {
 		{"yandex", "retention=60h brokers=6", `deletes records.* above the 80 % limit after 355 days after a reassignment`},
 	} {
 		b := compareOn(t, c.service, today, c.changes).Brief()
-		assert.Regexp(t, c.want+", if all used space follows this change$", b.Headline)
+		assert.Regexp(t, c.want, b.Headline)
+		assert.Contains(t, b.Reading, "The figures apply if all used space has this retention")
 		assert.Contains(t, sentencesOfBrief(b), "records older than")
-		assert.Equal(t, c.service == "aiven", strings.Contains(b.Reading, "unless autoscaling"), b.Reading)
+		assert.Equal(t, c.service == "aiven", strings.Contains(b.Headline+b.Reading, "unless autoscaling"), b.Headline)
 	}
 }
 

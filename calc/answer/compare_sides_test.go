@@ -268,8 +268,8 @@ func TestTheVerdictLeadsWithoutTheAgeOfALog(t *testing.T) {
 	t.Parallel()
 	const topics = "orders:topic.size=700GB users:topic.size=20GB users:cleanup.policy=compact retention=7d partitions=6 replicas=3 brokers=3 disk=500GB"
 	b := comparedWith(t, answer.Input{Settings: pairs(topics)}, "orders:retention=14d").Brief()
-	assert.Equal(t, answer.StatusUnknown, b.Status)
-	assert.Contains(t, b.Headline, "reaches 95 %, if no topic is still filling up")
+	assert.Equal(t, answer.StatusTight, b.Status)
+	assert.Regexp(t, "reaches 95 %$", b.Headline)
 	assert.True(t, slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return strings.HasSuffix(g.Setting, "oldest.record") }), b.Gaps)
 }
 

@@ -32,7 +32,7 @@ func TestAHeadlineSaysWhatItsFigureIncludes(t *testing.T) {
 	}
 	assert.Regexp(t, `blocks writes: after a lost broker`, headline("topic.produce=50MB/s disk=6TB", answer.Service{ID: "amazon-msk"}))
 	assert.Contains(t, headline("topic.produce=1MB/s disk.price=0.08", answer.Size{}), "per month in total")
-	assert.Regexp(t, `with room for a lost broker.*still filling up`, headline("topic.size=2TB", answer.Size{}))
+	assert.Regexp(t, `with room for a lost broker.*has stopped growing`, headline("topic.size=2TB", answer.Size{}))
 }
 
 func TestASettingThatAnotherEnablesIsUsed(t *testing.T) {

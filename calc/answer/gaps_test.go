@@ -95,7 +95,7 @@ func TestMeasuredSizeWithoutAnAgeHasTwoCases(t *testing.T) {
 	t.Parallel()
 	const topic = "topic.size=180GB retention.ms=1d brokers=1 partitions=1 replication.factor=1 "
 	for settings, want := range map[string]string{
-		"disk=300GB": "unknown", "disk=200GB": "unknown", "disk=100GB": "fails",
+		"disk=300GB": "unknown", "disk=200GB": "tight", "disk=100GB": "fails",
 		"disk=300GB oldest.record=1d": "ok", "disk=300GB oldest.record=4h": "fails", "disk=300GB topic.produce=2MB/s": "ok",
 		"disk=300GB retention.bytes=200GB": "ok", // the limit holds at any age
 		"disk=10TB":                        "ok", // only a log of under an hour could fill it
@@ -114,7 +114,7 @@ func TestMeasuredSizeWithoutAnAgeHasTwoCases(t *testing.T) {
 
 	sized := ask(t, load(topic), answer.Size{}).Brief()
 	assert.Equal(t, "unknown", sized.Status)
-	assert.Contains(t, sized.Headline, "if no topic is still filling up")
+	assert.Contains(t, sized.Headline, "if today's usage has stopped growing")
 	assert.Equal(t, "ok", ask(t, load(topic+"oldest.record=1d"), answer.Size{}).Brief().Status)
 	assert.Equal(t, "ok", ask(t, load(topic), answer.Partition{}).Brief().Status, "without a disk")
 }

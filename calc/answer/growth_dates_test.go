@@ -17,7 +17,7 @@ func TestGrowthDatesAChangeWithoutARetention(t *testing.T) {
 	for _, c := range [][3]string{
 		{"", "throughput=+25%", "A disk is full after about 10 months, and above the 80 % limit after about 3 months"},
 		{"retention=1d", "throughput=+25%", "A disk is full after 10 months, and above the 80 % limit after 3 months"},
-		{"", "throughput=+10%", "Above the 80 % limit after about 7 months: a disk reaches 91 % within 1 year, if no topic is still filling up"},
+		{"", "throughput=+10%", "Above the 80 % limit after about 7 months: a disk reaches 91 % within 1 year"},
 		{"", "throughput=2x", "The change does not fit: the fullest disk needs 166 %, including a year's growth"},
 		{"horizon=2y", "throughput=2x", "including 2 years of growth"},
 		{"horizon=400d", "throughput=2x", "including 400 days of growth"},

@@ -62,9 +62,10 @@ func assertDays(t *testing.T, want float64, text, pattern string) {
 }
 
 const (
-	fullAfterDays  = `full after (\d+) day`
-	ofOtherSource  = `another source[^.]*` + fullAfterDays
-	levelInPercent = `at (\d+) %`
+	fullAfterDays      = `full after (\d+) day`
+	ofOtherSource      = `(?:Otherwise|At worst), [^.]*` + fullAfterDays
+	levelInPercent     = `(?:at|falls to|reaches) (\d+) %`
+	ifUsedSpaceFollows = `if (at least \d+ % of the|all) used space has this retention`
 )
 
 // assertIfGrowthIsInTopics checks the verdict of an answer that counts on the end of a growth.
@@ -85,7 +86,7 @@ func TestARetentionEndsTheGrowthOfDataThatIsKeptForever(t *testing.T) {
 			b := change(t, today, shorter)
 			assertIfGrowthIsInTopics(t, b, today)
 			assert.InDelta(t, kept*g.daily, figureIn(t, b.Headline, levelInPercent), 2.5, today)
-			assert.Contains(t, b.Headline, "if all used space follows", today)
+			assert.Regexp(t, `used space has this retention`, sentencesOfBrief(b), today)
 			assertDays(t, g.daysLeft(), b.Rows[0].Note, `full after (\d+) d`)
 			otherwise := (100 - kept*g.daily) / g.daily
 			if traffic == "" {
@@ -98,7 +99,7 @@ func TestARetentionEndsTheGrowthOfDataThatIsKeptForever(t *testing.T) {
 			assert.InDelta(t, 0.95, figureIn(t, solved.Headline, `allow (\d+) days`)*g.daily/80, 0.06, today)
 		}
 		smaller := change(t, g.String()+"retention=forever", fmt.Sprintf("%s disk=%dGB", shorter, g.gigabytes*6/10))
-		assert.Contains(t, sentencesOfBrief(smaller), "another source than the logs, the fullest broker is full from the start")
+		assert.Regexp(t, `(Otherwise|At worst), the fullest broker is full from the start`, sentencesOfBrief(smaller))
 		half := change(t, g.String()+"retention=forever "+g.writes(g.daily/2), shorter)
 		assertDays(t, (100-kept*g.daily/2)/(g.daily/2), half.Headline, fullAfterDays)
 	}

@@ -41,7 +41,7 @@ func TestARetentionThatTheDisksCannotReachIsAsGoodAsForever(t *testing.T) {
 		today, kept := g.uncounted()+"retention="+[]string{"365d", "2y", "10y"}[r.IntN(3)], float64(20+r.IntN(11))
 		b := change(t, today, fmt.Sprintf("retention=%gd", kept))
 		assertIfGrowthIsInTopics(t, b, today)
-		assert.Contains(t, sentencesOfBrief(b), "if all used space follows this change", today)
+		assert.Regexp(t, ifUsedSpaceFollows, sentencesOfBrief(b), today)
 		assert.InDelta(t, kept*g.daily, figureIn(t, b.Headline, levelInPercent), 2.5, today)
 		assertDays(t, g.daysLeft(), sentencesOfBrief(b), ofOtherSource)
 		assertAllows(t, g, today)

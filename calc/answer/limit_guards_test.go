@@ -22,11 +22,13 @@ const limitLoses, limitInDoubt, limitKeeps, limitKeepsIfSteady = "loses", "in do
 
 var hasThreshold = regexp.MustCompile(`deletes records if a partition (of topic \w+ )?exceeds`)
 
+var mayStillGrow = regexp.MustCompile(`filling up|has stopped growing`)
+
 func limitVerdict(t *testing.T, b answer.Brief) string {
 	t.Helper()
 	headline := plainSpaces(b.Headline)
 	said := plainSpaces(b.Headline + " " + b.Cause)
-	assert.LessOrEqual(t, strings.Count(said, "filling up"), 1, said)
+	assert.LessOrEqual(t, len(mayStillGrow.FindAllString(said, -1)), 1, said)
 	isConditional := hasThreshold.MatchString(said)
 	switch {
 	case b.Shortened != nil && !isConditional && strings.Contains(headline, "deletes records"):
@@ -35,7 +37,7 @@ func limitVerdict(t *testing.T, b answer.Brief) string {
 		return said
 	case b.Shortened != nil:
 		return limitInDoubt
-	case strings.Contains(said, "filling up"):
+	case mayStillGrow.MatchString(said):
 		return limitKeepsIfSteady
 	}
 	return limitKeeps

@@ -37,7 +37,7 @@ func TestDiskUsedIsTheFullestDiskOfToday(t *testing.T) {
 		{mixed, "throughput=1.1x", 0.63, 0.70, ""},
 		{beside, "throughput=1.1x", 0.70, 0.77, ""},
 		{beside, "a:retention=8d", 0.70, 0.70 + 4*0.151/7, ""},
-		{beside, "brokers=7", 0.70, 0.50, equal},
+		{beside, "brokers=7", 0.70, 0.50, ""},
 		{beside, "placement=balanced", 0.70, 0.70, equal},
 		{single + "disk.used=40%", "throughput=1.1x", 0.605, 0.665, higher},
 		{single + "disk.used=62%", "throughput=1.1x", 0.62, 0.68, ""},

@@ -113,9 +113,10 @@ func TestGuardsEveryByteOfTodayStaysInTheAnswer(t *testing.T) {
 				f.assertReaches(t, c.newTopic(115-c.used), 115)
 				f.assertReaches(t, "throughput=2x", 2*c.used)
 
-				fits := f.assertReaches(t, cut, c.used/2)
-				assert.Contains(t, fits.Headline, "if all used space follows this change")
-				assert.InDelta(t, withRest, figureIn(t, sentencesOfBrief(fits), `stays as it is, the fullest disk needs (\d+) %`), 2.5)
+				fits := change(t, f.settings, cut, f.files...) // the level with the rest leads
+				after := barOf(t, fits, "After")
+				assert.InDelta(t, withRest, 100*float64(after.Peak)/float64(after.Size), 2.5)
+				assert.InDelta(t, withRest, figureIn(t, fits.Headline, levelInPercent), 2.5)
 
 				// On this disk, only the rest decides.
 				smaller := fmt.Sprintf("%s disk=%.0fGB", cut, withRest*float64(c.gigabytes)/110)
@@ -173,7 +174,9 @@ func TestGuardsAFixHoldsIfTheUnexplainedDataStays(t *testing.T) {
 	require.NotEmpty(t, b.Fixes)
 	for _, fix := range b.Fixes {
 		fixed := change(t, today, "retention=1d disk=2TB "+strings.Join(fix.Settings, " "))
-		assert.LessOrEqual(t, figureIn(t, sentencesOfBrief(fixed), `stays as it is, the fullest disk needs (\d+) %`), 80.0, fix.Settings)
+		after := barOf(t, fixed, "After")
+		assert.Contains(t, fixed.Cause, "The figures include the rest", fix.Settings)
+		assert.LessOrEqual(t, after.Peak, after.Size/5*4, fix.Settings)
 	}
 	assert.Contains(t, screenOfChange(t, today, "retention=1d disk=2TB"), "NAME:throughput=RATE")
 }
@@ -229,10 +232,10 @@ func TestTheFirstScreenSaysHowToRemoveTheConditionOfASteadyUsage(t *testing.T) {
 			func(more string) string { return screenOfChange(t, today+more, "throughput=1.1x") },
 		} {
 			screen := strings.Join(strings.Fields(screenWith("")), " ")
-			assert.Contains(t, screen, "if no topic is still filling up", today)
+			assert.Contains(t, screen, "if today's usage has stopped growing", today)
 			assert.Contains(t, screen, "disk.growth=RATE or today=steady-state", today)
 			for _, step := range []string{" disk.growth=0", " disk.growth=100MB/day", " today=steady-state"} {
-				assert.NotRegexp(t, `still\s+filling|disk\.growth=RATE`, screenWith(step), today+step)
+				assert.NotRegexp(t, `stopped\s+growing|disk\.growth=RATE`, screenWith(step), today+step)
 			}
 		}
 	}

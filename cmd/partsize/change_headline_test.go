@@ -36,7 +36,7 @@ func TestASecondConditionFollowsTheHeadline(t *testing.T) {
 	t.Parallel()
 	const today, change = "compare brokers=6 disk=4TB disk.used=30% replicas=3 a:throughput=1MB/s", " --with throughput=1.1x"
 	b := briefOfLine(t, today+change)
-	assert.Equal(t, "The change fits at 33 %, if no topic is still filling up", b.Headline)
+	assert.Equal(t, "The change fits at 33 %, if today's usage has stopped growing", b.Headline)
 	assert.Equal(t, "This assumes retention.ms=7d where not specified.", b.Cause)
 	assert.Contains(t, briefOfLine(t, today+" today=steady-state"+change).Headline, "assuming retention.ms=7d")
 }

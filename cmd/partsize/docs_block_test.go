@@ -121,7 +121,7 @@ func TestBlockOfAVariedChangeIsInWords(t *testing.T) {
 	t.Parallel()
 	figure := drawBlockText(t, "compare brokers=6 disk=4TB disk.used=65% rf=3 --with new:throughput=3MB/s new:partitions=24 vary=new:retention:1d,7d")
 	assert.Contains(t, figure.Markdown(card.Placement{Image: "a.svg"}), "\nRetention time (new):")
-	assert.Equal(t, chart.Unknown, figure.Cards[0].Status, "it fits only if no topic is still filling up")
+	assert.Equal(t, chart.Unknown, figure.Cards[0].Status, "it fits only if today's usage has stopped growing")
 	assert.Equal(t, chart.Warning, figure.Cards[1].Status, "it exceeds the limit in any case")
 	_, onPhone, _ := strings.Cut(figure.Cards[0].SVG(chart.Light), "id='bare'")
 	assert.Contains(t, onPhone, ">Existing data<")

@@ -95,28 +95,29 @@ func TestTheDateOfAGrowingDiskLeadsAlone(t *testing.T) {
 func TestASmallerUsedSpaceNamesItsCondition(t *testing.T) {
 	t.Parallel()
 	const condition = "if all used space follows this change"
+	const needsSpace = `if (at least \d+ % of the|all) used space (has this retention|follows this change)`
 	random := rand.New(rand.NewPCG(5, 6))
 	for range testsize.Pick(1, 3) {
 		brokers, used, days, size := 3+random.IntN(3), 82+random.IntN(14), 6+2*random.IntN(5), 400+random.IntN(500)
 		today := fmt.Sprintf("brokers=%d disk=2TB replicas=3 retention=%dd disk.used=%d%%", brokers, days, used)
 		named, half := fmt.Sprintf("%s t:topic.size=%dGB partitions=12", today, size), fmt.Sprintf("retention=%dd", days/2)
 		for _, change := range []string{half, "replicas=2", "throughput=0.5x", "remote.storage.enable=true local.retention.ms=1d"} {
-			assert.Contains(t, briefOfLine(t, "compare "+today+" --with "+change).Headline, condition, "%s --with %s", today, change)
+			assert.Regexp(t, needsSpace, plainSpaces(briefOfLine(t, "compare "+today+" --with "+change).Headline), "%s --with %s", today, change)
 		}
-		assert.Contains(t, briefOfLine(t, "size "+today+" --for retention").Headline, condition, today)
+		assert.Regexp(t, needsSpace, briefOfLine(t, "size "+today+" --for retention").Headline, today)
 		for _, fix := range briefOfLine(t, "compare "+today+" --with throughput=1.2x").Fixes {
 			assert.Equal(t, fix.DeletesRecords, regexp.MustCompile(condition).MatchString(fix.Effect), "%s: %v", today, fix)
 		}
 
-		_, out, _ := runWords(t, "compare "+named+" --with "+half)
-		found := regexp.MustCompile(`If only topic t shrinks, the fullest disk needs (\d+) %`).FindStringSubmatch(out)
+		out := wordsOfScreen(t, "compare "+named+" --with "+half)
+		found := regexp.MustCompile(`(?:reaches up to|fits at \d+ % to) (\d+) %`).FindStringSubmatch(out)
 		require.NotNil(t, found, out)
 		level, _ := strconv.Atoi(found[1])
 		assert.InDelta(t, used-size/2/brokers/20, level, 2, named)
 
 		for _, line := range []string{"compare " + named + " --with t:" + half, "compare " + today + " --with disk=4TB", "compare " + today + " --with disk=6TB retention=20d"} {
 			_, out, _ = runWords(t, line)
-			assert.NotContains(t, out, "all used space", line)
+			assert.NotRegexp(t, "used space|other data (has|follows)", out, line)
 		}
 	}
 }

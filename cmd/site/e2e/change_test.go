@@ -207,7 +207,7 @@ func TestChangeOfMeasuredTopics(t *testing.T) {
 
 	p.drop("newer.csv", strings.Replace(sizes, "2400GB", "2500GB", 1))
 	p.click("#paste-add")
-	p.waitText("#sentence", "if no topic is still filling up")
+	p.waitText("#sentence", "if today's usage has stopped growing")
 	assert.Equal(t, "14d", p.value(field("topics.1.retention.ms")))
 }
 

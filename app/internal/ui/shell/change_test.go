@@ -135,10 +135,10 @@ func TestSwitchLosesNothing(t *testing.T) {
 
 func TestNewMeasurementWithdrawsTheConfirmation(t *testing.T) {
 	t.Parallel()
-	const condition = "if no topic is still filling up"
+	const condition = "if today's usage has stopped growing"
 	v := sixBrokers(t).fill("today:disk.used=50 throughput.factor=1.2")
 	require.Contains(t, v.text("sentence"), condition)
-	v.click("No topic is filling up").fill("throughput.factor=1.3")
+	v.click("The usage has stopped growing").fill("throughput.factor=1.3")
 	assert.NotContains(t, v.text("sentence"), condition)
 	assert.Equal(t, v.text("sentence"), visit(t, v.Link()).text("sentence"))
 	assert.Contains(t, v.fill("today:disk.used=55").text("sentence"), condition)

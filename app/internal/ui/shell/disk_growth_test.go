@@ -56,8 +56,8 @@ func TestTryLeavesTheDiskGrowthToTheHeadline(t *testing.T) {
 	assert.Contains(t, visit(t, view.Fragment(view.LinkOfDocument(onlyToday))).text("sentence"), "67 %", "a change does not end the growth")
 
 	assert.Equal(t, "22 %", v.fill(growthToday+"=0").usage())
-	assert.NotContains(t, v.text("sentence"), "filling up")
-	assert.Contains(t, v.fill(growthToday+"=").text("sentence"), "No topic is filling up")
+	assert.NotContains(t, v.text("sentence"), "stopped growing")
+	assert.Contains(t, v.fill(growthToday+"=").text("sentence"), "The usage has stopped growing")
 }
 
 func TestPlainNumbersKeepTheUnitOfUsageAndGrowth(t *testing.T) {
