@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -159,6 +160,19 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 		}
 	}
 	return out
+}
+
+// Freed implements [sums.Continuer], with the figure of a scan's what-if.
+func (l *Logs) Freed(name string, partition int, log sim.LogConfig) units.Bytes {
+	m, t := *l.model(), l.topic(name)
+	planned, r := t.planned, t.partitions[partition].fullest()
+	planned.log = log
+	if r.skipsRetention() {
+		return 0
+	}
+	m.times = forecastTimes(estimate.DefaultHorizon, m.replicaCount())
+	m.times = m.times[:afterDeletion(m.times, &planned)+1]
+	return deletedBy(m.newForecaster(), m.newForecaster(), r, &t.today, &planned)
 }
 
 // Observed is what a scan sees of a cluster that no setting expresses.

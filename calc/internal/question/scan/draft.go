@@ -337,7 +337,10 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, prices money.Prices) 
 			}
 		case Fits:
 			bar.Peak = valueOf(dir.VolumePeak)
-			if bar.Peak > 0 {
+			if bar.Peak > 0 && r.model.tried.freedOn(dir.dir.volume) > 0 { // the minutes before the deletion are no peak of the what-ifs
+				bar.Peak = r.model.peakAfterDrop(&dir)
+				bar.Note = fmt.Sprintf("then peaks at %s", format.Share(bar.Peak, bar.Size))
+			} else if bar.Peak > 0 {
 				bar.Note = fmt.Sprintf("peaks at %s", format.Share(max(bar.Used, bar.Peak), bar.Size))
 			}
 		}

@@ -97,6 +97,13 @@ func forecastTimes(horizon units.Millis, replicas int) (times []units.Millis) {
 	return times
 }
 
+func (m *model) replicaCount() (replicas int) {
+	for _, d := range m.dirs {
+		replicas += len(d.replicas)
+	}
+	return replicas
+}
+
 // rank decides how finely each topic is simulated, and returns the number of partitions.
 func (m *model) rank() (total int) {
 	for _, t := range m.largest {
@@ -131,10 +138,7 @@ const partitionsPerReport = 16
 // stopped it.
 func (m *model) forecast(progress Progress) bool {
 	total, done := m.rank(), 0
-	replicas := 0
-	for _, d := range m.dirs {
-		replicas += len(d.replicas)
-	}
+	replicas := m.replicaCount()
 	// The days of a plain scan have the same times for any longer horizon, so that a what-if changes only what it affects.
 	m.times = forecastTimes(min(m.horizon, estimate.DefaultHorizon), replicas)
 	for _, t := range forecastTimes(m.horizon, replicas) {

@@ -78,9 +78,6 @@ func (m *model) try() {
 			continue
 		}
 		effect.lowered = true
-		// The sizes are compared once the next retention check has run, and its files are gone.
-		at, _ := slices.BinarySearch(m.times, t.planned.deletionTime())
-		at = min(at+1, len(m.times)-1) // a usage is the peak since the previous time
 		before, paused := effect.total, pause{}
 		for r := range t.replicas {
 			// Retention does not run on this replica, so a lower one frees nothing there. The reason is kept for the sentence about the
@@ -96,9 +93,7 @@ func (m *model) try() {
 				effect.unknown = effect.unknown || mayShrink
 				continue
 			}
-			// What today's retention deletes anyway does not count as freed, nor do records that are not written yet.
-			kept := min(without.usageOf(r, &t.today)[at].mean, r.size())
-			freed := max(kept-with.usageOf(r, &t.planned)[at].mean, 0)
+			freed := deletedBy(without, with, r, &t.today, &t.planned)
 			shares := effect.freed[r.dir]
 			shares[t.layer] += freed
 			effect.freed[r.dir] = shares
@@ -108,6 +103,20 @@ func (m *model) try() {
 		effect.obstacle = cmp.Or(effect.obstacle, t.retentionStops(paused, effect.total > before))
 	}
 	m.tried = effect
+}
+
+// deletedBy returns what a config deletes of a replica, once the next retention check has run and its files are gone. What today's config deletes
+// anyway does not count, nor do records that are not written yet. The forecasters have the same times.
+func deletedBy(without, with *forecaster, r *replica, today, planned *config) units.Bytes {
+	at := afterDeletion(with.times, planned)
+	kept := min(without.usageOf(r, today)[at].mean, r.size())
+	return max(kept-with.usageOf(r, planned)[at].mean, 0)
+}
+
+// afterDeletion returns the index of the first usage after that check. A usage is the peak since the previous time.
+func afterDeletion(times []units.Millis, c *config) int {
+	at, _ := slices.BinarySearch(times, c.deletionTime())
+	return min(at+1, len(times)-1)
 }
 
 // retentionStops says why a lower retention does not apply to some replicas of a topic, or returns "".
