@@ -22,6 +22,9 @@ import (
 var update = flag.Bool("update", false, "rewrite the expected output in testdata; commit only what you can explain")
 
 func TestMain(m *testing.M) {
+	if os.Getenv("SOURCE_DATE_EPOCH") == "" || os.Getenv(scriptInput) == "" { // only a script may choose another day for its reports
+		os.Setenv("SOURCE_DATE_EPOCH", "1798761600") // 2027-01-01
+	}
 	testscript.Main(m, map[string]func(){"partsize": func() {
 		if dir := os.Getenv(scriptInput); dir != "" {
 			replaceInputPipe(dir)

@@ -17,10 +17,10 @@ func TestAReportHasADeadlineOnlyIfTheChangeMeetsIt(t *testing.T) {
 	const sale = "today=steady-state disk.used=45% --with throughput=3x for=4d "
 	for change, want := range map[string]string{
 		// 12 and 32 points of 4 TB are 160 and 426 days of 3 GB.
-		"disk.used=68% disk.growth=3GB/day --with disk=6TB":    `Deadline: 160 days\..*68 % today.*limit after 160 days, and is full after 426 days`,
+		"disk.used=68% disk.growth=3GB/day --with disk=6TB":    `Deadline: by 2027-06-10, in 160 days\..*68 % today.*limit after 160 days, and is full after 426 days`,
 		"disk.used=85% --with disk=6TB":                        `Deadline: now\..*85 % today`,
 		sale + "retention=4d":                                  `Deadline: before the load starts\..*Without the shorter retention.* after 2 days 1\d hours`,
-		sale + "in=10months disk=6TB":                          `Deadline: before the load starts in 10 months\.`,
+		sale + "in=10months disk=6TB":                          `Deadline: before the load starts on 2027-10-28, in 10 months\.`,
 		sale + "disk=6TB":                                      `Deadline: before the load starts\..*Without the new disks`,
 		"disk.used=70% --with retention=9d disk=6TB":           `Deadline: before the rest of the change\.`,
 		"disk.used=50% racks=3 survive=broker --with disk=6TB": `Deadline: now\..*After a lost broker today, the fullest disk would need 10\d %`,
@@ -91,7 +91,7 @@ func TestAReportFitsIntoATicket(t *testing.T) {
 func TestAReportOfAScanSaysWhenItsTimesStart(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{"scan %s", "cluster %s", "compare %s --with disk=80GiB"} {
-		assert.Contains(t, markdownOf(t, fmt.Sprintf(line, repository+"/docs/examples/kafka-2.txt")), "scanned on 13 Oct 2026", line)
+		assert.Contains(t, markdownOf(t, fmt.Sprintf(line, repository+"/docs/examples/kafka-2.txt")), "Written on 2027-01-01. The cluster was scanned on 2026-10-13", line)
 	}
 }
 
@@ -99,7 +99,7 @@ func TestAReportTellsItsAuthorHowToRemoveItsCondition(t *testing.T) {
 	t.Parallel()
 	const change = "compare brokers=6 disk=4TB replicas=3 disk.used=60% --format md --with disk=6TB"
 	_, report, stderr := runIn(t, strings.Fields(change)...)
-	assert.Contains(t, report, "if no topic is still filling up")
+	assert.Contains(t, report, "if today's usage has stopped growing")
 	assert.Contains(t, stderr, "today=steady-state")
 	_, _, stderr = runIn(t, strings.Fields(strings.Replace(change, "--with", "today=steady-state --with", 1))...)
 	assert.Empty(t, stderr)

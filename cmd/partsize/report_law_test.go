@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -254,6 +255,37 @@ func (q reported) assertOptionsAreTrue(t *testing.T, report string) (fixes int) 
 	return fixes
 }
 
+var (
+	notProse   = regexp.MustCompile(`(?s)\n## Commands\n.*?\n## |\(https://\S+\)|` + "`[^`]*`")
+	keyInProse = regexp.MustCompile(`\b[a-z.]+=\S*|\b(?:disk|retention|segment|log|topic|cleanup|produce)\.[a-z]+`)
+	pricedTerm = regexp.MustCompile(`([\d,.]+) (?:GiB|brokers?) × ([\d,.]+)`)
+)
+
+// assertCostsCanBeRepeated multiplies the printed amounts by their prices, for each total and for each option.
+func assertCostsCanBeRepeated(t *testing.T, report string, pricesBrokers bool) {
+	_, line, found := strings.Cut(report, "- Cost per month: ")
+	require.True(t, found, report)
+	line, _, _ = strings.Cut(line, "\n")
+	var totals []float64
+	for calculation := range strings.SplitSeq(line, ", and ") {
+		terms, total, _ := strings.Cut(calculation, " = ")
+		var sum float64
+		for _, term := range pricedTerm.FindAllStringSubmatch(terms, -1) {
+			sum += numberIn(t, term[1]) * numberIn(t, term[2])
+		}
+		assert.InDelta(t, sum, numberIn(t, total), 0.51, calculation)
+		totals = append(totals, numberIn(t, total))
+	}
+	for _, row := range tableOf(report, "Option") {
+		disks, brokers, _ := strings.Cut(row["Priced"], "GiB")
+		cost := numberIn(t, disks) * 0.08
+		if pricesBrokers {
+			cost += numberIn(t, brokers) * 400
+		}
+		assert.InDelta(t, math.Abs(cost-totals[0]), numberIn(t, row["Extra per month"]), 0.51, row)
+	}
+}
+
 // An approver adds up a report, and picks one of its rows.
 func TestEveryRowOfAReportIsTrue(t *testing.T) {
 	t.Parallel()
@@ -269,6 +301,9 @@ func TestEveryRowOfAReportIsTrue(t *testing.T) {
 			assert.LessOrEqual(t, utf8.RuneCountInString(report), 30_000)
 			assert.NotRegexp(t, `Baseline|Existing data`, report)
 			assertSumAddsUp(t, report)
+			assertCostsCanBeRepeated(t, report, strings.Contains(line, "broker.price"))
+			assert.Empty(t, keyInProse.FindAllString(notProse.ReplaceAllString(report, ""), -1), "an approver sees no key")
+			assert.NotContains(t, report, "my-topic")
 			fixes := q.assertOptionsAreTrue(t, report)
 			if strings.Contains(report, "**above the limit**") && q.usedPercent > 0 && !strings.Contains(q.today, "aiven") { // it sells only some counts
 				assert.Positive(t, fixes, "more brokers are always an alternative")

@@ -42,7 +42,12 @@ func DownloadPNG(name, svg string, done func(ok bool)) {
 	})
 }
 
-// Print opens the browser's print dialog. It returns at once.
-func Print() {
+// Print opens the browser's print dialog. It returns at once, and calls closed when the user has closed that.
+func Print(closed func()) {
+	var stop func()
+	stop = Listen("afterprint", func(app.Event) {
+		stop()
+		closed()
+	})
 	app.Window().Call("setTimeout", app.Window().Get("print").Call("bind", app.Window()), 0)
 }

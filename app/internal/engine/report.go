@@ -2,6 +2,7 @@ package engine
 
 import (
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -12,16 +13,16 @@ func init() { handle(view.ReportPanel, (*job).report) }
 
 // report returns the CLI's report for the answer on screen.
 func (j *job) report() view.Export {
-	r := answer.Report{Link: j.Options.Get(view.ReportLink), NoLink: j.Options.Get(view.ReportNoLink)}
+	r := answer.Report{Link: j.Options.Get(view.ReportLink), NoLink: j.Options.Get(view.ReportNoLink), Written: j.reportDay()}
 	leader, lead := view.Leader(j.Options.Get(view.ReportLeader)), j.Options.Get(view.ReportLead)
 	if warning := j.Options.Get(view.ReportWarning); warning != "" {
 		r.Notices = []string{warning}
 	}
-	j.Options = j.Options.Without(view.ReportLink, view.ReportNoLink, view.ReportWarning, view.ReportLeader, view.ReportLead)
+	j.Options = j.Options.Without(view.ReportLink, view.ReportNoLink, view.ReportWarning, view.ReportLeader, view.ReportLead, view.ReportDay)
 	var a *answer.Answer
 	if j.Plan == nil {
 		a = j.reportTopic(&r, leader, lead)
-	} else if scan := j.reportOfScanForecast(); scan != "" {
+	} else if scan := j.reportOfScanForecast(r.Written); scan != "" {
 		return view.Export{Text: scan}
 	} else {
 		a = j.reportPlan(&r)
@@ -33,6 +34,12 @@ func (j *job) report() view.Export {
 	err := a.WriteReport(&text, r)
 	j.check()
 	return exported([]byte(text.String()), err)
+}
+
+// reportDay returns the zero time without the option.
+func (j *job) reportDay() time.Time {
+	day, _ := time.Parse(time.DateOnly, j.Options.Get(view.ReportDay))
+	return day
 }
 
 // reportPlan returns the answer of the Plan tab, which is nil for invalid input. It adds the tab's own warnings and commands to a report.
@@ -78,13 +85,13 @@ func (j *job) reportTopic(r *answer.Report, leader view.Leader, lead string) *an
 }
 
 // reportOfScanForecast returns the report of the scan whose headline the plan has kept, or "".
-func (j *job) reportOfScanForecast() string {
+func (j *job) reportOfScanForecast(written time.Time) string {
 	if !j.mayKeepScanForecast() {
 		return ""
 	}
 	if shown := j.plan(); shown.Course == nil || shown.Course.Scanned == nil {
 		return ""
 	}
-	j.Settings, j.Options = j.settingsOfScan(), nil
+	j.Settings, j.Options = j.settingsOfScan(), view.Pairs{{Key: view.ReportDay, Value: written.Format(time.DateOnly)}}
 	return j.exportScan().Text
 }

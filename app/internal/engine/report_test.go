@@ -48,7 +48,7 @@ func TestGuardsTheReportOfAWhatIfHasItsCommandAndItsUndo(t *testing.T) {
 	p := openRunning(t, "../../../docs/examples/snapshot.json")
 	assert.NotContains(t, scanned(p, view.ScanExportPanel).Text, "## Commands")
 	p.whatIf("orders:retention.ms", "3d")
-	const want = `(?s)scanned on 13 Oct 2026.*## Commands.*Permanently lost.*--add-config retention\.ms=259200000.*This undoes.*--delete-config retention\.ms`
+	const want = `(?s)scanned on 2026-10-13.*## Commands.*Permanently lost.*--add-config retention\.ms=259200000.*This undoes.*--delete-config retention\.ms`
 	assert.Regexp(t, want, scanned(p, view.ScanExportPanel).Text)
 }
 
@@ -56,6 +56,6 @@ func TestGuardsTheReportOfADashboardHasItsCommandAndTheTimeOfItsUndo(t *testing.
 	t.Parallel()
 	const sale = "view=cluster&today.state=steady-state&c-source=scenario&all.topics=v%3D1%26replication.factor%3D3%26retention.ms%3D4d&typed=v%3D1%26:disk.used:%3D45%2525&spread=auto&throughput.factor=3x&throughput.for=4d&" +
 		"baseline.plan=v%3D1%26view%3Dcluster%26today.state%3Dsteady-state%26c-source%3Dscenario%26spread%3Dauto%26all.topics%3Dv%253D1%2526retention.ms%253D7d%2526replication.factor%253D3%26replication.factor%3D3%26brokers%3D6%26disk%3D4TB%26disk.used%3D45%2525%26retention.ms%3D7d&replication.factor=3&brokers=6&disk=4TB&retention.ms=4d"
-	const want = `(?s)my-topic.*--add-config retention\.ms=345600000.*no earlier than 8 days.*--add-config retention\.ms=604800000`
+	const want = `(?s)TOPIC_NAME.*--add-config retention\.ms=345600000.*no earlier than 8 days.*--add-config retention\.ms=604800000`
 	assert.Regexp(t, want, reportOf(t, sale, ""))
 }

@@ -34,7 +34,9 @@ func (j *job) exportScan() (v view.ScanExport) {
 	var text strings.Builder
 	var err error
 	if format := answer.Format(cmp.Or(j.Item, string(answer.Markdown))); format == answer.Markdown {
-		err = a.WriteReport(&text, s.report())
+		r := s.report()
+		r.Written = j.reportDay()
+		err = a.WriteReport(&text, r)
 	} else {
 		err = a.Write(&text, format)
 	}

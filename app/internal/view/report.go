@@ -7,6 +7,7 @@ var ReportPanel = Panel[Export]{Name: "export-report"}
 const (
 	ReportLink    = "report-link"    // the address that opens the answer
 	ReportNoLink  = "report-no-link" // a clause that says why there is none
+	ReportDay     = "report-day"     // today in the browser, as in 2027-01-05; the request of a scan has it too
 	ReportWarning = "report-warning" // a sentence about the input that only the form knows
 	// ReportLeader is the [Leader] of the Partition tab. ReportLead has the headline of that tab and its causes, one per line.
 	ReportLeader = "report-leader"

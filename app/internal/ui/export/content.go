@@ -184,7 +184,7 @@ func (c *content) addCurve(plan *view.Plan) {
 }
 
 func (c *content) addRunning(p *ui.Page) {
-	c.formats, c.inputs, c.scan, c.request = nil, p.Running.Settings, &view.ScanExport{}, p.FreeRequest(view.Pair{Key: link.Theme, Value: theme()})
+	c.formats, c.inputs, c.scan, c.request = nil, p.Running.Settings, &view.ScanExport{}, p.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
 	running := store.Shown(p.Store, view.RunningPanel)
 	switch {
 	case len(p.Running.Files) == 0:

@@ -33,6 +33,7 @@ type Menu struct {
 	undo    []view.Undo // of that text
 	tool    string      // [view.Export.Tool] of the commands that the dialog has shown
 	status  string
+	printed string // the report, while the browser prints it
 
 	balancing balancing
 }
@@ -60,6 +61,7 @@ func (m *Menu) Render(p *ui.Page, result *view.Result) []any {
 		ui.El("div.menu#"+menuID, ui.Attrs{"popover", "auto", "role", "region", "aria-label", "Export"}, items,
 			ui.El("p.status#export-said", ui.Attrs{"role", "status"}, ui.If(!p.IsOpen(dialogID), m.status))),
 		p.Dialog(dialogID, title, nil, dialog),
+		ui.When(m.printed != "", ui.Memo(m.printed, printedReport)),
 	}
 }
 
@@ -117,7 +119,7 @@ func (m *Menu) items(p *ui.Page) []any {
 		group("report", "Report",
 			entry("copy-report", "Copy as Markdown", "one page, for a ticket", actCopyReport, "", lacksReport),
 			entry("report", "Download Markdown", "", actReport, "", lacksReport),
-			item("print", "Print…", "", actPrint, "")),
+			entry("print", "Print…", "", actPrint, "", lacksReport)),
 		ui.When(pictures != nil, group("charts", "Charts", pictures)),
 		group("data", "Data",
 			ui.When(c.scan == nil && c.dataNote != "", item("csv", "Download CSV", c.dataNote, actData, view.ExportCSV)),
@@ -145,7 +147,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 	if c == nil || c.blocked != "" {
 		return true
 	}
-	if (e.Act == actCopyReport || e.Act == actReport) && c.markdown == "" {
+	if (e.Act == actCopyReport || e.Act == actReport || e.Act == actPrint) && c.markdown == "" {
 		m.status = notReady
 		return true
 	}
@@ -156,7 +158,8 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		m.download(p, "report.md", c.markdown)
 	case actPrint:
 		browser.HidePopovers()
-		p.AfterRender(browser.Print)
+		m.printed = c.markdown
+		p.AfterRender(func() { browser.Print(func() { p.Dispatch(func() { m.printed = "" }) }) })
 	case actPicture:
 		if i, _ := strconv.Atoi(e.Key); i < len(c.pictures) {
 			m.saveChart(p, i, e.Value)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/store"
@@ -12,7 +13,14 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-const notReady = "The report is not ready yet."
+const (
+	notReady = "The report is not ready yet."
+	invented = "The example's cluster is invented."
+)
+
+func reportDay() view.Pair {
+	return view.Pair{Key: view.ReportDay, Value: time.Now().Format(time.DateOnly)}
+}
 
 // Report returns the view that was just rendered as Markdown, and as a card if it is a running cluster. If there is no
 // current result, blocked says why.
@@ -53,9 +61,14 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 		}
 		r = p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...)
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
-	} else if len(p.ExampleFields()) > 0 {
-		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.ExampleFigures(), "Some values are still those of the example."))
 	}
+	switch {
+	case p.ShowsPlan() && p.PlanIsOfExample(), p.ShowsScannedTopic() && p.Running.Example:
+		r.Options = r.Options.With(view.ReportWarning, invented)
+	case p.ShowsPlan() && len(p.ExampleFields()) > 0:
+		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.ExampleFigures(), "Some values are still those of the example.")+" "+invented)
+	}
+	r.Options = append(slices.Clip(r.Options), reportDay())
 	switch {
 	case p.ShowsScannedTopic():
 		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")

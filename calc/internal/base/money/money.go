@@ -62,6 +62,16 @@ func Signed(cents int64, in figure.Currency) string {
 	return "0"
 }
 
+// GiB writes a size in the unit of its price, with enough digits to repeat its cost.
+func GiB(size units.Bytes) string {
+	hundredths := (intmath.MulDiv(int64(size), 200, int64(units.GiB)) + 1) / 2
+	number := textfmt.Digits(hundredths/100, ",")
+	if hundredths%100 != 0 {
+		number = fmt.Sprintf("%s.%02d", number, hundredths%100)
+	}
+	return number + " GiB" //text:no
+}
+
 // Price writes a price with all its digits, such as "0.023 USD", "0.10 USD" or "€400".
 func Price(price int64, in figure.Currency) string {
 	if price%(Scale/100) == 0 {

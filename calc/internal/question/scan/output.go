@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -166,7 +167,7 @@ func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b.Assumed, b.Appendix.Subject = nil, "scan of a running cluster"
 	h.Details, h.NoLink = func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }, "a link cannot hold a scan"
 	if r.TakenAt != nil {
-		h.ScannedOn = DayOf(*r.TakenAt)
+		h.Scanned = time.UnixMilli(int64(*r.TakenAt)).UTC()
 	}
 	return b.Report(h)
 }

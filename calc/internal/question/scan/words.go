@@ -290,8 +290,3 @@ func sentences(all ...string) string {
 }
 
 const sizesNote = "Topic sizes include all replicas; throughput does not."
-
-// DayOf returns the date of a Unix time, such as "13 Oct 2026".
-func DayOf(at units.Millis) string {
-	return time.UnixMilli(int64(at)).UTC().Format("2 Jan 2006") //text:no
-}

@@ -1,11 +1,14 @@
 package brief
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -20,6 +23,10 @@ type Cost struct {
 	Disks, DisksBefore     units.Bytes // the size of all disks
 	Brokers, BrokersBefore int         // 0 if unknown
 
+	EnlargedDisks, EnlargedDisksBefore units.Bytes // the size that Enlarged is for
+	RemoteBytes, RemoteBytesBefore     units.Bytes // the size that Remote is for
+	RemotePerGiB                       int64
+
 	Servers, Remote int64 // the parts of Cents that are for brokers and for remote storage
 	// WithoutRemote reports that remote storage is left out, because its price is unknown or in another currency.
 	WithoutRemote bool
@@ -31,6 +38,7 @@ type Cost struct {
 // Since returns the cost of a change to a cluster that has another cost, which may be empty.
 func (c Cost) Since(today Cost) Cost {
 	c.Before, c.EnlargedBefore, c.DisksBefore, c.BrokersBefore, c.ApartBefore = today.Cents, today.Enlarged, today.Disks, today.Brokers, today.Apart
+	c.EnlargedDisksBefore, c.RemoteBytesBefore, c.RemotePerGiB = today.EnlargedDisks, today.RemoteBytes, cmp.Or(c.RemotePerGiB, today.RemotePerGiB)
 	c.WithoutRemote = c.WithoutRemote || today.WithoutRemote
 	if c.Apart == 0 {
 		c.ApartIn = today.ApartIn
@@ -49,6 +57,55 @@ func (c Cost) YearlyDifference() string { return money.Signed(12*(c.Cents-c.Befo
 
 // Yearly returns the total per year, such as "60,984 USD".
 func (c Cost) Yearly() string { return c.Money(intmath.Mul(12, c.Cents)) }
+
+// amounts returns what the total is for, in the units of the prices.
+func (c Cost) amounts() string {
+	all := []string{money.GiB(c.Disks)}
+	if c.PerBroker > 0 && c.Brokers > 0 {
+		all = append(all, textfmt.Count(c.Brokers, "broker", "brokers"))
+	}
+	if c.RemoteBytes > 0 {
+		all = append(all, fmt.Sprintf("%s remote", money.GiB(c.RemoteBytes)))
+	}
+	return strings.Join(all, ", ")
+}
+
+// calculation returns words such as "3,000 GiB × 0.08 USD + 3 brokers × 400 USD = 1,440 USD".
+func (c Cost) calculation() string {
+	terms := []string{fmt.Sprintf("%s × %s", money.GiB(c.Disks), money.Price(c.PerGiB, c.Currency))}
+	if c.PerBroker > 0 && c.Brokers > 0 {
+		terms = append(terms, fmt.Sprintf("%s × %s", textfmt.Count(c.Brokers, "broker", "brokers"), money.Price(c.PerBroker, c.Currency)))
+	}
+	if c.RemoteBytes > 0 {
+		terms = append(terms, fmt.Sprintf("%s of remote storage × %s", money.GiB(c.RemoteBytes), money.Price(c.RemotePerGiB, c.Currency)))
+	}
+	return fmt.Sprintf("%s = %s", strings.Join(terms, " + "), c.Money(c.Cents))
+}
+
+// OfFix returns what a fix with this cost adds to today's, such as "+894 USD per month", or "" if that is nothing or not known.
+func (c Cost) OfFix() string {
+	switch {
+	case c.Cents == 0 || c.Before == 0 || c.Cents == c.Before:
+		return ""
+	case c.changesServers():
+		return fmt.Sprintf("%s per month for the disks", c.difference())
+	}
+	return fmt.Sprintf("%s per month", c.difference())
+}
+
+// yearlyCost is the cost per year of a screen, or what a change adds to it.
+type yearlyCost Cost
+
+func (y yearlyCost) Phrase(w Words) Phrase {
+	switch c := Cost(y); {
+	case c.Cents == 0, c.Cents == c.Before:
+		return Phrase{}
+	case c.Before > 0:
+		return w.Say("the difference is %s per year", c.YearlyDifference())
+	default:
+		return w.Say("the yearly cost is %s", c.Yearly())
+	}
+}
 
 // changesServers reports whether the difference from today lacks the cost of brokers that are added or removed.
 func (c Cost) changesServers() bool {

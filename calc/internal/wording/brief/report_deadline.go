@@ -49,14 +49,16 @@ func (r *report) when(first Prospect) Part {
 	switch hasRemedy := r.Decision.Remedy != 0; {
 	case r.isAboveToday(first):
 	case hasRemedy && load >= 0 && (at == 0 || at >= r.Appendix.Changes[load].Starts):
-		if starts := r.Appendix.Changes[load].Starts; starts > 0 {
+		if starts := r.Appendix.Changes[load].Starts; starts > 0 && r.dayAfter(starts) != "" {
+			return w.Say("before the load starts on %s, in %s", r.dayAfter(starts), Later(starts))
+		} else if starts > 0 {
 			return w.Say("before the load starts in %s", Later(starts))
 		}
 		return w.Say("before the load starts")
 	case hasRemedy && load < 0:
 		return w.Say("before the rest of the change")
 	case at > 0:
-		return w.Say("%s", date)
+		return r.by(at, date)
 	case first.Full == nil && (first.Within > 0 || !first.IsSteady || r.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
 		return nil
 	}
