@@ -18,8 +18,8 @@ const cutOff = 110
 var (
 	diskRectangle = regexp.MustCompile(`<rect class='(replica|disk-rim)[^>]* y='([-\d.]+)%`)
 	diskWidth     = regexp.MustCompile(`width='([^']+)`)
-	diskTag       = regexp.MustCompile(`class='tag[^>]*>([^<]+)`)
-	capacityLabel = regexp.MustCompile(`<text class='strong'[^>]*>([^<]+)`)
+	diskTag       = regexp.MustCompile(`class='tag[^>]*of-fullest[^>]*>([^<]+?)(?: each)?<`)
+	capacityLabel = regexp.MustCompile(`text-anchor='start'>(?:Full: )?([\d.,]+\pZ\w*B)<`)
 )
 
 // drawnDisk is what a drawing shows of a disk. Size and Used are in percent of its height.
@@ -41,7 +41,7 @@ func disksOf(c view.Case) (disks []drawnDisk) {
 			}
 		}
 		if d.Fullest {
-			d.Tag = html.UnescapeString(diskTag.FindStringSubmatch(svg)[1])
+			d.Tag = html.UnescapeString(diskTag.FindStringSubmatch(c.Drawing)[1])
 		}
 		disks = append(disks, d)
 	}
