@@ -26,9 +26,9 @@ type Chart struct {
 	Wide    bool    // the labels are words, and need more room than numbers
 	Legend  []LegendItem
 
-	Lanes       LabelLanes `json:",omitzero"`
-	Width       float64    `json:",omitzero"` // the least that the plot has on a page; 0 suits a phone
-	HasReadings bool       `json:",omitzero"` // the plot lists its figures in the attribute data-readings
+	Lanes    LabelLanes `json:",omitzero"`
+	Width    float64    `json:",omitzero"` // the least that the plot has on a page; 0 suits a phone
+	Readings string     `json:",omitzero"` // the figures along the curves for the readout of the page, as JSON; may be ""
 }
 
 // LegendItem explains a part of a chart.
@@ -50,6 +50,9 @@ func (c Chart) HTML() string {
 		w.open("svg", "height", c.Height, "role", "img", "aria-label", c.Summary)
 	}
 	w.WriteString(c.Plot + c.Lanes.SVG(cmp.Or(c.Width, narrowestPlot)))
+	if c.Readings != "" { // the readout is drawn into it, on top of all else
+		w.element("g", "data-readings", c.Readings)
+	}
 	w.close("svg")
 	w.close("div")
 	return w.String()

@@ -112,13 +112,14 @@ func (c curve) smoothed(pins []point, tooth float64) curve {
 	stable.Sort(pins, func(a, b point) int { return cmp.Compare(a.x, b.x) })
 	smooth, rest := curve{c[0]}, c[1:]
 	for _, pin := range append(pins, point{x: math.Inf(1)}) {
-		part := curve{smooth[len(smooth)-1]}
+		part, isSteep := curve{smooth[len(smooth)-1]}, false
 		for len(rest) > 0 && rest[0].x < pin.x {
 			n := 1
 			for n < min(len(rest), len(c)/columns+1) && rest[n].x < pin.x {
 				n++
 			}
-			if math.Abs(rest[n-1].y-part[len(part)-1].y) > 2*tooth { // a steep edge keeps its corners
+			fall := rest[n-1].y - part[len(part)-1].y
+			if isSteep = math.Abs(fall) > 2*tooth || isSteep && fall > 1; isSteep { // such an edge keeps its corners
 				n = 1
 			}
 			if peak := slices.MinFunc(rest[:n], byHeight); peak.x > part[0].x {

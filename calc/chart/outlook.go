@@ -115,12 +115,11 @@ func (o Outlook) Chart() Chart {
 	}
 	slices.Reverse(p.lanes.Below)
 	slices.Reverse(p.lanes.Beside)
-	hasReadings := o.Read != nil && len(bars) == 0
-	if hasReadings {
-		p.writeReadings()
-	}
 	chart := p.chart(p.lanes.Bottom+belowHeight, o.Summary)
-	chart.Wide, chart.HasReadings, chart.Width = true, hasReadings, cmp.Or(o.Width, phoneWidth)-p.lanes.Room
+	chart.Wide, chart.Width = true, cmp.Or(o.Width, phoneWidth)-p.lanes.Room
+	if o.Read != nil && len(bars) == 0 {
+		chart.Readings = p.readings()
+	}
 	return chart
 }
 

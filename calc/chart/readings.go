@@ -22,7 +22,7 @@ type reading struct {
 // axisMonth is a month of the time axis, whose twelfth ends the year.
 const axisMonth = 365 * units.Day / 12
 
-func (p *outlookPlot) writeReadings() {
+func (p *outlookPlot) readings() string {
 	var all []reading
 	step := readingStep(p.End)
 	for at := units.Millis(0); at <= p.End; at += step {
@@ -41,7 +41,7 @@ func (p *outlookPlot) writeReadings() {
 		}
 	}
 	list, _ := json.Marshal(all) // all numbers are finite
-	p.element("g", "data-readings", string(list))
+	return string(list)
 }
 
 // readingStep returns a round time that divides an axis into few enough parts for a finger.

@@ -26,7 +26,7 @@ type reading struct {
 
 // readableChart draws a chart below a slider. The reading is drawn into the chart, so it disappears with an outdated curve.
 func readableChart(chart view.Chart) ui.Node {
-	if !chart.HasReadings {
+	if chart.Readings == "" {
 		return ui.El("figure", ui.Chart(chart))
 	}
 	slider := ui.El("div", ui.Attrs{"role", "slider", "tabindex", "0", "aria-label", "Time on the curve", "aria-valuenow", "0", "aria-valuetext", "Today"})
