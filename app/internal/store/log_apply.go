@@ -96,9 +96,12 @@ func editsText(edits view.Pairs) string {
 	var texts []string
 	for _, p := range edits[:min(len(edits), most)] {
 		key, isTried := strings.CutPrefix(p.Key, triedEdit)
-		text := view.Clip(key) + "=" + view.Clip(p.Value)
+		if !IsSetting(key) {
+			key = view.Clip(key)
+		}
+		text := key + "=" + view.Clip(p.Value)
 		if p.Value == "" || isTried && p.Value == triedUnset {
-			text = fmt.Sprintf("%s not set", view.Clip(key))
+			text = fmt.Sprintf("%s not set", key)
 		}
 		if isTried {
 			text = fmt.Sprintf("%s (Try)", text)

@@ -79,6 +79,7 @@ func TestGuardsAShortMetadataRetentionReachesThePlan(t *testing.T) {
 		b.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
 		b.settle()
 		assert.False(t, b.saysAtRisk(), kind)
+		assert.Contains(t, b.text("notices"), view.MetadataRetention+"=7d", kind)
 		b.travel(1)
 		assert.True(t, b.saysAtRisk(), kind)
 		assert.Equal(t, "6", b.TriedSettings().Get("partitions"), kind)
@@ -288,4 +289,11 @@ func TestGuardsATieredTrialLeadsWithItsLoss(t *testing.T) {
 		assert.Equal(t, deletes, strings.Contains(headline, "deletes"), "%s: %s", tried, headline)
 		assert.Regexp(t, "[Aa]t risk", v.text("sentence"), tried)
 	}
+}
+
+func TestPartitionLeadsWithTheDateOfAThreshold(t *testing.T) {
+	t.Parallel()
+	v := visit(t, "v=1&service=aiven&partitions=6&produce=100kB/s&retention.ms=30d&brokers=3&disk=1TB&replication.factor=3")
+	assert.Contains(t, plain(v.text("sentence")), "Aiven blocks writes after 18 days 6 hours")
+	assert.Equal(t, 1, strings.Count(plain(v.text("bars")), "157 %"), v.text("bars"))
 }
