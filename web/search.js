@@ -9,7 +9,6 @@
  * @property {string} url Relative to the manual's directory.
  * @property {string} label The label of a page in the index, or empty.
  * @property {string} text The text up to the next heading, or that of a setting's row.
- * @property {string} code Its scripts and their output, which are not part of the text.
  * @property {number} rank 2 for a common question, 1 for a task, and 0 for the reference.
  */
 
@@ -105,9 +104,7 @@
    */
   function indexed(entry) {
     const names = `${entry.title} ${entry.page} ${entry.label}`;
-    const body = count(`${names} ${entry.text}`);
-    for (const word of count(entry.code).keys()) body.set(word, body.get(word) ?? 1); // a script repeats a word without explaining it
-    return { entry, heading: count(entry.url.includes("#") ? entry.title : names), body };
+    return { entry, heading: count(entry.url.includes("#") ? entry.title : names), body: count(`${names} ${entry.text}`) };
   }
 
   /**
@@ -153,7 +150,7 @@
         const relevance = share(body, (times) => times / (times + 1 + entry.text.length / usualSection));
         let score = 1.5 * matched + share(heading, Math.sign) + 2 * relevance + 0.3 * entry.rank;
         if (keywords(entry.title).join() === keywords(query).join()) score += 3;
-        if (phrase.includes(" ") && `${entry.text} ${entry.code}`.toLowerCase().includes(phrase)) score += 0.3;
+        if (phrase.includes(" ") && entry.text.toLowerCase().includes(phrase)) score += 0.3;
         if (entry.url.includes("#key-")) score += isKey ? 2 : -0.5;
         if (!entry.url.includes("#")) score += 0.2;
         if (/^(dev|json)\//.test(entry.url)) score -= 1;
@@ -169,8 +166,7 @@
    * @param {SearchEntry} entry
    * @param {string} query
    */
-  function excerpt({ title, text: prose, code }, query) {
-    const text = `${prose} ${code}`.trim();
+  function excerpt({ title, text }, query) {
     const [wanted] = keywords(query)
       .filter((word) => !count(title).has(normal(word)))
       .sort((a, b) => b.length - a.length);

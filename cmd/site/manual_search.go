@@ -20,7 +20,6 @@ type searchEntry struct {
 	URL   string `json:"url"`   // relative to the manual's directory
 	Label string `json:"label"` // of a page, in the index
 	Text  string `json:"text"`  // up to the next heading, or that of a setting's row
-	Code  string `json:"code"`  // its scripts and their output, which are not part of Text
 	Rank  int    `json:"rank"`  // 2 for the common questions, 1 for the other pages before the reference, and otherwise 0
 }
 
@@ -60,8 +59,6 @@ func searchEntries(line *entry) []searchEntry {
 		case n.Type == html.TextNode:
 			entries[section].Text += n.Data
 		case n.DataAtom == atom.H1:
-		case n.DataAtom == atom.Pre:
-			entries[section].Code += " " + textOf(n)
 		case n.DataAtom == atom.H2, n.DataAtom == atom.H3, n.DataAtom == atom.H4:
 			part.Title = textOf(n)
 			section = len(entries)
@@ -79,7 +76,6 @@ func searchEntries(line *entry) []searchEntry {
 	visit(line.page.body)
 	for i := range entries {
 		entries[i].Text = strings.Join(strings.Fields(entries[i].Text), " ")
-		entries[i].Code = strings.Join(strings.Fields(entries[i].Code), " ")
 	}
 	return entries
 }
