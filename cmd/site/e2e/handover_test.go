@@ -45,8 +45,9 @@ func TestForwardShowsTheLogOfTheEditedTopic(t *testing.T) {
 	p.waitText("#sentence", "is safe")
 
 	p.run(`history.back()`)
-	p.waitValue(cell(0, "retention.ms"), "30d")
-	p.set(cell(0, "retention.ms"), "90d")
+	p.waitFor("main.plan")
+	p.waitValue(field("retention.ms"), "30d")
+	p.set(field("retention.ms"), "90d")
 	p.waitText("#sentence", "At risk")
 	p.waitLink("retention.ms=90d")
 	p.run(`history.forward()`)
@@ -58,7 +59,7 @@ func TestForwardShowsTheLogOfTheEditedTopic(t *testing.T) {
 	p.waitText("#sentence", "is safe")
 	p.click("#notices [data-act=apply-log]")
 	p.waitFor("main.plan")
-	p.waitValue(cell(0, "retention.ms"), "40d")
+	p.waitValue(field("retention.ms"), "40d")
 }
 
 func TestPicturesHaveTheFiguresOfTheirWords(t *testing.T) {
