@@ -68,7 +68,7 @@ func TestPicturesHaveTheFiguresOfTheirWords(t *testing.T) {
 		p := visit(t, "#v=1&view=service&service=amazon-msk&spread=auto&brokers=3&disk=1000GiB&disk.max=8000GiB&produce.growth=5%25"+
 			"&topic.produce=10MB/s&retention.ms=7d&partitions=24&replication.factor=3")
 		p.waitText("#sentence", "1 day 8 hours")
-		p.waitText("#picture", "full after 1 d 8 h")
+		p.waitText("#picture", "1 d 8 h full")
 	})
 	t.Run("what-if", func(t *testing.T) {
 		p := visit(t, "#v=1&view=running&files=none")
