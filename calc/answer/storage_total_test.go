@@ -69,6 +69,7 @@ func TestHuaweiSellsEveryFix(t *testing.T) {
 		fixes := compareOn(t, "huawei", today, change).Brief().Fixes
 		require.Greater(t, len(fixes), 1, today)
 		for _, fix := range fixes {
+			assert.NotContains(t, fix.Settings[0], "iB", "%s: the sizes on sale are decimal", today)
 			assert.NotContains(t, compareOn(t, "huawei", today, change+strings.Join(fix.Settings, " ")).Brief().Headline, "rejects", "%s: %v", today, fix)
 		}
 	}
@@ -82,5 +83,17 @@ func TestATotalStorageIsRoundedOnce(t *testing.T) {
 	for storage, fails := range map[string]bool{"storage=3200GB": false, "storage=3100GB": true} {
 		a := ask(t, loadOnService("tencent-ckafka", topic+storage), answer.Service{ID: "tencent-ckafka"})
 		assert.Equal(t, fails, a.Status == answer.Fails, storage)
+	}
+}
+
+func TestAFixOfHuaweiHasTheNextSizeOnSale(t *testing.T) {
+	t.Parallel()
+	s := loadOnService("huawei", "throughput=100GB/day retention=3d replicas=3 partitions=6 brokers=3 disk=300GB")
+	for _, q := range []answer.Question{answer.Service{ID: "huawei"}, answer.Cluster{}} {
+		var settings []string
+		for _, fix := range ask(t, s, q).Brief().Fixes {
+			settings = append(settings, fix.Settings...)
+		}
+		assert.Contains(t, settings, "disk=500GB", "%T", q)
 	}
 }
