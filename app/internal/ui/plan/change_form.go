@@ -129,8 +129,8 @@ func (v *View) usagePair(disk pair) pair {
 		usage.Hint = "from the topics below"
 	case v.change.IsTyped() && usage.Entry.Today == "":
 		usage.Hint = "size minus available, or add topics"
-	case v.change.IsTyped() && v.hasBrokers() && strings.Count(usage.Entry.Today, "%") > 1:
-		usage.Hint = "the highest value counts"
+	case v.change.IsTyped() && v.hasBrokers() && view.ListsDisks(usage.Entry.Today):
+		usage.Hint = "each disk holds its own value"
 	case v.change.IsTyped() && v.hasBrokers():
 		usage.Hint = "size minus available, or the % of each disk"
 	case v.change.IsTyped():

@@ -49,6 +49,8 @@ func (v *View) diskGrowthPair() pair {
 		p.Hint = "such as 15 GB a day"
 	} else if !v.hasBrokers() {
 		p.Hint = "of the whole instance"
+	} else if view.ListsDisks(v.change.Today(view.ClusterRow).Get(view.UsedKey)) {
+		p.Hint = "of the fullest disk"
 	}
 	return p
 }
