@@ -164,7 +164,7 @@ func TestAProductInAFileIsNotOneDisk(t *testing.T) {
 func TestTheDiskFixOfAServiceReplacesTheSizesInLogDirs(t *testing.T) {
 	t.Parallel()
 	const plan = "log.dirs=/a:500GB,/b:600GB partitions=20 throughput=5MB/s retention=3d brokers=3 replicas=3 "
-	for _, id := range []string{"strimzi", "msk"} {
+	for _, id := range []string{"strimzi", "apache-kafka"} { // Amazon MSK has one volume per broker
 		fix := strings.Join(ask(t, load(plan), answer.Service{ID: id}).Brief().Fixes[0].Settings, " ")
 		assert.Regexp(t, `^disk=.* log\.dirs=/a,/b$`, fix, id)
 		fullest := ask(t, load(plan+fix), answer.Service{ID: id}).Fullest

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -75,7 +76,7 @@ func exportedConfigs(t *testing.T, format, text string) (all []core.Pair) {
 	if format == "md" {
 		linked, err := url.QueryUnescape(reportLink.FindString(text))
 		require.NoError(t, err)
-		text = reportScript.FindString(text) + linked + "\n" + reportInput.FindString(text)
+		text = reportScript.FindString(text) + linked
 	}
 	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
 		if row, _, known := core.SettingOf(match[1]); known && !row.Own {
@@ -101,12 +102,17 @@ func TestExportHasOnlyValuesThatWereReadOrTyped(t *testing.T) {
 
 		for _, format := range []string{"kafka-configs", "properties", "strimzi", "terraform", "json", "md"} {
 			keys := []string{"segment.ms", "retention.ms", "file.delete.delay.ms"}
-			change := core.Pair{Key: keys[random.IntN(len(keys))], Value: strconv.Itoa((2 + random.IntN(20)) * 3_600_000)}
+			key, hours := keys[random.IntN(len(keys))], 2+random.IntN(20)
+			change := core.Pair{Key: key, Value: strconv.Itoa(hours * 3_600_000)}
 			baseline := []string{"", "--with", "--from-defaults"}[random.IntN(3)]
 			command := fmt.Sprintf("export %s horizon=1d --topic %s --format %s %s %s=%s", file, log.topic, format, baseline, change.Key, change.Value)
 			_, text, _ := runWords(t, command)
 			exported := exportedConfigs(t, format, text)
-			assert.Contains(t, exported, change, command)
+			if specified := reportInput.FindString(text); format == "md" && !slices.Contains(exported, change) { // it lists its input in words
+				assert.Contains(t, specified, fmt.Sprint(hours, " hours"), command)
+			} else {
+				assert.Contains(t, exported, change, command)
+			}
 			for _, p := range exported {
 				assert.True(t, p == change || p.Value == config[p.Key], "%s has %v", command, p)
 			}

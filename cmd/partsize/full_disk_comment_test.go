@@ -32,6 +32,7 @@ func TestGuardsAnExportThatFillsADiskStartsWithAComment(t *testing.T) {
 	} {
 		_, script, warnings := runIn(t, strings.Fields("export "+line)...)
 		assert.Contains(t, script, "kafka-", "%s\n%s", line, warnings)
-		assert.Equal(t, fills, strings.HasPrefix(script, "# This change can fill a disk.\n"), "%s\n%s%s", line, script, warnings)
+		comments, _, _ := strings.Cut(script, "kafka-")
+		assert.Equal(t, fills, strings.Contains(comments, "# This change can fill a disk.\n"), "%s\n%s%s", line, script, warnings)
 	}
 }

@@ -147,6 +147,9 @@ func scan(t *terminal, args []string) error {
 	if *save == "-" { // the snapshot is the output
 		format = ""
 	}
+	if format == "md" {
+		return t.writeReport(a, answer.Report{}, a.Status == answer.Fails)
+	}
 	return t.write(a, format, a.Status == answer.Fails)
 }
 

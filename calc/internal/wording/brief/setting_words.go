@@ -104,6 +104,8 @@ func ValueInWords(key, value string) string {
 		return "unlimited" //text:yes
 	case err == nil && size > 0 && strings.HasSuffix(key, ".bytes") && !numberWithUnit.MatchString(value):
 		value = size.ShortText()
+	case err == nil && size > 0 && strings.HasSuffix(key, ".ms") && !numberWithUnit.MatchString(value):
+		value = units.Millis(size).Text()
 	}
 	return format.SpellOut(numberWithUnit.ReplaceAllString(value, "$1 $2"))
 }
