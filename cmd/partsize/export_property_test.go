@@ -62,7 +62,7 @@ var (
 	exportedPair = regexp.MustCompile(`([a-z]+(?:\.[a-z]+)+)"? *(?:=|: ) *"?([\w-]+)`)
 	jsonSetting  = regexp.MustCompile(`"key": "([^"]+)"[^}]+"after": "([^"]*)"`)
 	reportScript = regexp.MustCompile("(?s)```sh.*?```")
-	reportInput  = regexp.MustCompile("- Specified: (`[^`]*`(, )?)+")
+	reportInput  = regexp.MustCompile("- Specified: .*")
 	reportLink   = regexp.MustCompile(`#v=1\S+`)
 )
 
