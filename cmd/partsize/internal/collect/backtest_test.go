@@ -228,9 +228,12 @@ func TestBacktest(t *testing.T) {
 			d, alarm := a.Detail.(*answer.ScanResult).LogDirs[0], a.Status == answer.Fails
 			planned, err := answer.Ask(t.Context(), s, answer.Cluster{})
 			require.NoError(t, err)
-			assert.Equal(t, a.Status, planned.Status, "%s %d: scan and cluster", family.name, i)
-			if c.mayRecover && d.Verdict == "unknown" {
-				assert.Contains(t, a.Brief().Cause, "of its usual traffic", "%s %d", family.name, i)
+			if c.mayRecover && d.Verdict == "unknown" { // the fall decides, or a shorter log may have followed it
+				assert.Regexp(t, "of its usual traffic|the other topics were quiet", a.Brief().Cause, "%s %d", family.name, i)
+				assert.Equal(t, answer.StatusUnknown, planned.Brief().Status, "%s %d: scan and cluster", family.name, i)
+				assert.NotEqual(t, answer.Fails, planned.Status, "%s %d: scan and cluster", family.name, i)
+			} else {
+				assert.Equal(t, a.Status, planned.Status, "%s %d: scan and cluster", family.name, i)
 			}
 			if c.undecidable {
 				undecidable.add(c, d, alarm)
