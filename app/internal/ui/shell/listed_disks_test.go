@@ -11,6 +11,7 @@ func TestThePageDrawsAndNamesTheListedDisks(t *testing.T) {
 	for _, list := range []string{"82%,47%,38%,36%,55%,61%", "82,47,38,36,55,61%"} {
 		v := sixBrokers(t).fill("today:disk.used=" + list)
 		assert.Contains(t, v.text("sentence"), "82 %", list)
+		v.click("Each disk")
 		for _, level := range []string{"82 %", "47 %", "38 %", "36 %", "55 %", "61 %"} {
 			assert.Contains(t, v.text("picture"), level, list)
 		}
