@@ -12,7 +12,7 @@ import (
 
 func TestTheLegendHasTheSizesOfItsBar(t *testing.T) {
 	t.Parallel()
-	output, err := os.ReadFile("../../../calc/internal/load/observe/testdata/collected/running.txt")
+	output, err := os.ReadFile("../../../calc/internal/load/observe/testdata/collected/first-running.txt")
 	require.NoError(t, err)
 	p := openRunning(t)
 	p.pasteText(string(output))
