@@ -117,6 +117,9 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 		b.omitAssumed(link.MaxUsage) // the drawing labels it
 		b.nameTopics(len(plan.Topics))
 	}
+	if !b.verbatim { // the card of a command has the whole cause
+		b.note(b.answer.Brief().Outlay)
+	}
 	if startsToday {
 		b.describeChange(a)
 	} else if deciding.Change == nil && fillsFromEmpty(a, deciding) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -65,4 +66,15 @@ func TestTwoSizesOfAnOptionNeverLookAlike(t *testing.T) {
 	t.Parallel()
 	assert.Regexp(t, `disks of 365\.0 MiB, not 364\.\d MiB`, markdownOf(t, "compare "+listedBroker+" --with retention=2d"))
 	assert.Regexp(t, `disks of 2,\d{3} GiB, not 1,000 GiB`, markdownOf(t, "compare --service msk brokers=3 disk=1000GiB disk.used=78% disk.growth=3GiB/day --with throughput=1.1x"))
+}
+
+func TestThePictureOfALinkHasTheCostAndTheCopiedData(t *testing.T) {
+	t.Parallel()
+	const change = pricedCluster + "disk.growth=3GB/day --with brokers=8"
+	_, fragment, _ := strings.Cut(strings.TrimSuffix(linkOfReport.FindString(markdownOf(t, change)), ")"), "#")
+	for _, source := range []string{change, "#" + fragment} {
+		_, drawn, _ := strings.Cut(outputIn(t, nil, "render "+source), "</desc>")
+		words := plainSpaces(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(drawn, " "))
+		assert.Regexp(t, `copies about 4\.08 TB\. Brokers and storage cost 5,584 EUR per month`, words, source)
+	}
 }

@@ -156,6 +156,14 @@ func (d *Draft) Cost() Cost {
 	return d.SolvedCost
 }
 
+// Outlay returns the sentences about the data that a change copies, and about its cost. It is "" outside a comparison.
+func (b *Brief) Outlay() string {
+	if b.Change == nil {
+		return ""
+	}
+	return b.Words().Sentences(b.Change.Copies, b.Price, yearlyCost(b.Cost()))
+}
+
 // Monthly returns words such as "3,638 USD per month", and says what that leaves out.
 func (c Cost) Monthly() string {
 	if c.WithoutRemote {
