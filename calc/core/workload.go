@@ -247,9 +247,16 @@ type source struct {
 	grown   int64        // factor of growth at its start
 	rest    sim.Step     // second part of a run, when held is set
 	held    bool
+	next    ratePart // the part that has ended the last span
 
 	past               []backlogPart // see [workload.pastParts]
 	storedAtAppendTime bool          // the stored records have the leader's timestamps, and not those of the producers
+}
+
+// ratePart is a result of [source.rateAt].
+type ratePart struct {
+	rate        uint64
+	from, until units.Millis
 }
 
 // newSource is a source of the traffic and of steps in order of time.
@@ -408,10 +415,13 @@ func (s *source) turned(step sim.Step) sim.Step {
 // span returns the rate at the current position, in units per millisecond, and the time until which it lasts, at most until.
 // Neighbouring parts with the same rate are joined, so that they make one run.
 func (s *source) span(until units.Millis) (rate uint64, end units.Millis) {
-	rate, end = s.rateAt(s.pos)
+	if rate, end = s.next.rate, s.next.until; s.next.from != s.pos || end == 0 {
+		rate, end = s.rateAt(s.pos)
+	}
 	for end < until {
 		next, after := s.rateAt(end)
 		if next != rate {
+			s.next = ratePart{next, end, after}
 			break
 		}
 		end = after
