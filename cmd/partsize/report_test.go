@@ -244,7 +244,8 @@ func TestGuardsAReportNamesALossWhereverItIsOffered(t *testing.T) {
 	purchase := outputIn(t, nil, "compare "+topic+" --with disk=9TB --format md")
 	assert.NotContains(t, rowWith(t, purchase, "**This change"), "deletes")
 	assert.Contains(t, rowWith(t, purchase, "Keep the records"), "**deletes records**")
-	assert.NotContains(t, purchase, "Disks of", "that is the change itself")
+	assert.Contains(t, purchase, "Disks of 8.14 TB", "the smallest purchase that fits")
+	assert.NotContains(t, purchase, "Disks of 9 TB", "that is the change itself")
 }
 
 func TestAReportHasAlternativesOnlyIfTodaysDisksDoNotSuffice(t *testing.T) {

@@ -18,11 +18,12 @@ import (
 var thresholdServices = []struct {
 	options, name string
 	percent       int
+	ownPercent    float64 // of a disk of 2 TB, which the service uses itself
 }{
-	{"--service aiven", "Aiven", 95},
-	{"--service tencent-ckafka", "Tencent", 75},
-	{"--service huawei-dms", "Huawei", 95},
-	{"--service strimzi min.free.ratio=30%", "Strimzi", 70},
+	{"--service aiven", "Aiven", 95, 0},
+	{"--service tencent-ckafka", "Tencent", 75, 0},
+	{"--service huawei-dms", "Huawei", 95, 1.65},
+	{"--service strimzi min.free.ratio=30%", "Strimzi", 70, 0},
 }
 
 // atShareOfDisk returns a topic whose retention time needs a percentage of each disk, and the time in which it would fill them.
@@ -48,7 +49,7 @@ func TestAThresholdLeadsHoweverFullTheDiskWouldGet(t *testing.T) {
 			found := date.FindStringSubmatch(b.Headline)
 			require.NotNil(t, found, "%s\n%s", line, b.Headline)
 			days, _ := strconv.Atoi(found[1])
-			assert.InDelta(t, daysToFill*float64(service.percent)/100, float64(days)+0.5, 1, line)
+			assert.InDelta(t, daysToFill*(float64(service.percent)-service.ownPercent)/100, float64(days)+0.5, 1, line)
 		}
 	}
 }

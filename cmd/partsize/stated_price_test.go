@@ -58,6 +58,11 @@ func TestMissedRetentionLeadsWithItsLimit(t *testing.T) {
 			assert.Regexp(t, fmt.Sprintf(`records stay for .*, not %d\Wdays`, days), missed.Headline, line)
 			_, out, _ := runWords(t, line)
 			named := regexp.MustCompile(`retention\.bytes=(\S+) keeps the retention time`).FindStringSubmatch(out)
+			if named == nil && strings.Contains(question, "ibm") { // it names no limit that the service rejects
+				assert.Contains(t, out, "With a size limit that keeps the retention time, IBM Event Streams rejects this input")
+				assert.EqualValues(t, "fails", briefOfLine(t, fmt.Sprintf("%s retention.bytes=%dMB", line, needed+needed/200)).Status, line)
+				continue
+			}
 			require.NotNil(t, named, out)
 			limit, err := units.ParseBytes(named[1])
 			require.NoError(t, err, line)

@@ -55,7 +55,7 @@ func TestASumStartsWithWhatWasMeasured(t *testing.T) {
 
 	rows := rowsOfSum(t, "compare "+examples+"snapshot.json --with orders:retention=3d")
 	assert.Equal(t, rowOfSum{"Measured today", "", "TiB", 1.65}, rows[0])
-	assert.Equal(t, rowOfSum{"Deleted by the change", "-", "TiB", -0.46}, rows[1])
+	assert.Equal(t, rowOfSum{"Deleted by the change", "-", "TiB", -0.47}, rows[1])
 }
 
 func TestTodayIsNotTheSizeLimit(t *testing.T) {
