@@ -118,7 +118,7 @@ func TestTheFixHasTheBrokersOfSize(t *testing.T) {
 		"topic.produce=5MB/s retention.ms=7d replication.factor=3 disk=1TB",
 	} {
 		assert.Regexp(t, `^The cluster needs 12 brokers`, ask(t, load(plan), answer.Size{}).Brief().Headline)
-		fixes := ask(t, load(plan+" brokers=9").WithPartitionsSpread(), answer.Cluster{}).Brief().Fixes
+		fixes := ask(t, load(plan+" brokers=9"), answer.Cluster{}).Brief().Fixes
 		assert.Regexp(t, `\[brokers=12\] peaks at 7\d %( with 12 partitions)?; existing topics need a reassignment`, fmt.Sprint(fixes))
 	}
 }

@@ -35,9 +35,6 @@ type State struct {
 	Options  Pairs
 }
 
-// OptionKeys returns the keys of all options.
-func OptionKeys() []string { return slices.Clone(options) }
-
 // migration converts the pairs of a link to the next version of the format.
 type migration func(Pairs) Pairs
 

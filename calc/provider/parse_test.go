@@ -7,7 +7,7 @@ import (
 )
 
 // Parse reads an instance and one topic from text such as "retention.bytes=50GiB partitions=36 storage=2TB". The
-// prefix "was:" marks a value before a change. The error joins one [*calc.FieldError] per problem, and the request
+// prefix "was:" marks a value before a change. The error joins one [*units.FieldError] per problem, and the request
 // contains all valid values.
 //
 // topic.count=N replaces the topic with N topics, to which the settings after it apply.

@@ -38,6 +38,7 @@ type drill struct {
 	broker  int
 	volume  kafkatest.Volume
 	dirName string // of the log directory on the volume, unless it is the usual one
+	screen  string // the details of the last scan
 
 	mu       sync.Mutex
 	sent     uint64
@@ -160,6 +161,7 @@ func (d *drill) podListing() string {
 // scan returns the answer for a cluster that has failed.
 func (d *drill) scan(args ...string) *answer.ScanResult {
 	r, code := runScan(d.T, args...)
+	_, d.screen, _ = runIn(d.T, append([]string{"scan", "--details"}, args...)...)
 	d.Log(r.Summary)
 	require.Equal(d, exitFinding, code)
 	require.NotNil(d, r.Failure)
@@ -217,7 +219,7 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 			}
 			chosen[kind]()
 		case "stop-broker":
-			for _, command := range printedScripts(r) {
+			for _, command := range d.printedScripts() {
 				if !d.cluster.HasEnded(d.broker) { // as if this step were skipped
 					assert.Contains(d, d.changesNothing(command), "The broker is running")
 				}
@@ -227,7 +229,7 @@ func (d *drill) follow(r *answer.ScanResult, chosen byWords) {
 			d.shell(untilComplete(step.Commands))
 		case "remove-deleted-files", "move-replicas", "remove-replicas", "delete-segments":
 			require.True(d, d.cluster.HasEnded(d.broker), "%s needs a stopped broker", kind)
-			d.changeFiles(asPrinted(d.T, r, script))
+			d.changeFiles(d.asPrinted(script))
 		case "check-room":
 			dirs := d.cluster.LogDirs(d.broker)
 			require.Contains(d, d.shell(strings.ReplaceAll(script, printed, dirs[len(dirs)-1])), "OK")
@@ -258,18 +260,18 @@ var (
 )
 
 // printedScripts returns the commands that change a broker's files, as a terminal shows them.
-func printedScripts(r *answer.ScanResult) []string {
-	return printedScript.FindAllString(string(r.DetailedText()), -1)
+func (d *drill) printedScripts() []string {
+	return printedScript.FindAllString(d.screen, -1)
 }
 
-// asPrinted returns one of [printedScripts], given its text in the JSON.
-func asPrinted(t *testing.T, r *answer.ScanResult, command string) string {
-	for _, printed := range printedScripts(r) {
+// asPrinted returns one of [drill.printedScripts], given its text in the JSON.
+func (d *drill) asPrinted(command string) string {
+	for _, printed := range d.printedScripts() {
 		if slices.Equal(strings.Fields(continuation.ReplaceAllString(printed, " ")), strings.Fields(command)) {
 			return printed
 		}
 	}
-	require.Fail(t, "the command is not printed", command)
+	require.Fail(d, "the command is not printed", command)
 	return ""
 }
 

@@ -19,3 +19,9 @@ func Run(d *Description, progress func(done, all int) bool) (*Result, error) {
 	}
 	return r.finish(result, d, progress)
 }
+
+// Draw repeats Kafka's placement with n seeds, starting at the description's.
+func (r *Result) Draw(n int, progress func(done, all int) bool) error {
+	_, err := r.draw(r.firstSeeds(n), nil, progress)
+	return err
+}

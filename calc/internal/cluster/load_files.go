@@ -24,7 +24,6 @@ type Filed struct {
 	mutex  sync.Mutex
 	result *Merged
 	asked  map[string]bool // what result depends on; see [loader.isTyped]
-	merges int
 }
 
 // For returns f if it is for an inventory, and otherwise a new one. That is lent if f is, because the same reader supplies it. f may be nil.
@@ -54,13 +53,6 @@ func (f *Filed) IsKept() bool { return f != nil && f.isKept }
 // IsLent reports whether [Filed.Lend] was called. f may be nil.
 func (f *Filed) IsLent() bool { return f != nil && f.isLent.Load() }
 
-// Merges returns how often the files have been merged.
-func (f *Filed) Merges() int {
-	f.mutex.Lock()
-	defer f.mutex.Unlock()
-	return f.merges
-}
-
 // merged returns the merged files of an input, which the caller may change. f may be nil. A description is read anew each time, because it
 // is not a part of the inventory.
 func (f *Filed) merged(in Input, o Options) *Merged {
@@ -73,7 +65,6 @@ func (f *Filed) merged(in Input, o Options) *Merged {
 	if !f.holdsFor(in.Settings) {
 		l := mergeFiles(in, o)
 		f.result, f.asked = l.Merged, l.asked
-		f.merges++
 	}
 	return f.result.clone()
 }

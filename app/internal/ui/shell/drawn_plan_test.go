@@ -34,7 +34,7 @@ func shuffled[T any](r *rand.Rand, values []T) []T {
 
 // linkKeys returns every setting and option that a link can hold.
 func linkKeys() []string {
-	keys := append(link.OptionKeys(), view.UsedKey)
+	keys := append(slices.Clone(link.AllKeys), view.UsedKey)
 	for _, row := range core.Settings() {
 		keys = append(keys, row.Key)
 	}
@@ -110,7 +110,7 @@ func (p *planner) enterKeys(keys []string) {
 		if p.enterKey(key, "") || store.IsSetting(key) {
 			continue
 		}
-		partners := slices.DeleteFunc(link.OptionKeys(), func(other string) bool {
+		partners := slices.DeleteFunc(slices.Clone(link.AllKeys), func(other string) bool {
 			return other == key || other != previous && (path.Ext(key) == "" || path.Ext(other) != path.Ext(key))
 		})
 		_ = slices.ContainsFunc(partners, func(partner string) bool { return p.enterKey(key, partner) })

@@ -27,7 +27,7 @@ type entry struct {
 	side    Side
 }
 
-// table has an entry for each row of [calc.Settings].
+// table has an entry for each row of [core.Settings].
 var table = func() map[string]entry {
 	all := maps.Clone(effective)
 	for scope, keys := range harmless {

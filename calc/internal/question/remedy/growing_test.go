@@ -66,15 +66,20 @@ func TestARemedyThatOnlyPostponesAFullDiskSaysSo(t *testing.T) {
 		settings := strings.Fields(c.input)
 		full := ask(t, answer.Partition{}, "", settings...).Findings(t.Context())[0]
 		require.Equal(t, "disk-full", full.ID, c.input)
+		require.NotEmpty(t, full.Remedies, c.input)
 		postponing := 0
 		for _, r := range full.Remedies {
-			if c.remedies == untilGrown {
-				assert.Regexp(t, "for (the next 3|1 year)", r.Effect, c.input)
-				continue
-			}
 			var fix []string
 			for _, s := range r.Settings {
 				fix = append(fix, s.Key+"="+s.Value)
+			}
+			if c.remedies == untilGrown {
+				assert.Regexp(t, "for (the next 3|1 year)", r.Effect, c.input)
+				if strings.Contains(r.Effect, "for 1 year") {
+					fix = append(fix, "horizon=365d")
+				}
+				assert.EqualValues(t, "ok", ask(t, answer.Partition{}, "", slices.Concat(settings, fix)...).Brief().Status, "%v: %s", fix, r.Effect)
+				continue
 			}
 			holds := holdsLater(t, settings, fix)
 			assert.Equal(t, !holds, strings.Contains(r.Effect, "for the next"), "%s with %v: %s", c.input, fix, r.Effect)

@@ -10,3 +10,11 @@ func (r *Result) Markdown() []byte {
 	r.writeBody(&m, MarkdownRows)
 	return m.Bytes()
 }
+
+// DetailedText returns the summary and the details for a terminal.
+func (r *Result) DetailedText() []byte {
+	var t layout.Terminal
+	t.Paragraph(r.Summary)
+	r.writeBody(&t, AllRows)
+	return t.Bytes()
+}

@@ -150,14 +150,6 @@ func (r *Result) Text() []byte {
 	return []byte(Draft(r, scenario.Goals{}, 0).Brief().Screen(brief.Style{}))
 }
 
-// DetailedText formats the whole result for a terminal of 80 columns.
-func (r *Result) DetailedText() []byte {
-	var t layout.Terminal
-	t.Paragraph(r.Summary)
-	r.writeBody(&t, AllRows)
-	return t.Bytes()
-}
-
 // Report returns the report of a scan, whose details replace the table of its first screen.
 func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b := *top
