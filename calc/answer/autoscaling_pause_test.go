@@ -70,7 +70,7 @@ func TestALongHeadlineKeepsItsDateAndItsPause(t *testing.T) {
 	q := asked{settings: "disk=1TB disk.used=55% disk.growth=300GB/day disk.max=16TB retention=7d ", with: "retention=5d"}
 	// At this growth, the disk holds under two days of records, so the shorter retention frees nothing.
 	assert.Regexp(t, `deletes records.*full after 2 days.*, if autoscaling pauses for 24 hours between steps$`, headlineOfScaled(t, q))
-	assert.Contains(t, q.on(t, "brokers=3 ").Brief().Reading, "if all used space has this retention")
+	assert.Contains(t, q.on(t, "brokers=3 ").Brief().Reading, "The figures apply if the growth is in these topics. Otherwise,")
 }
 
 func TestADateKeepsTheProvisoOfAServiceAndTheConditionOfItsCut(t *testing.T) {
@@ -102,7 +102,7 @@ func TestAShareNamesTheDiskThatItIsOf(t *testing.T) {
 	const unexplained = "disk=1000GiB disk.max=8000GiB disk.used=72% retention=3d throughput=2.6MB/s partitions=12 "
 	assert.Contains(t, headlineOfScaled(t, asked{settings: unexplained, with: "throughput=1.5x"}), "56 %, on disks enlarged to 1,949 GiB") // 1.5 × 720 GiB
 	today := ask(t, answer.Load(answer.Input{Service: "msk", Settings: pairs("brokers=3 " + unexplained)}), answer.Cluster{})
-	assert.Contains(t, sentencesOfBrief(today.Brief()), "72 % (720 GiB of 1,000 GiB) now")
+	assert.Contains(t, sentencesOfBrief(today.Brief()), "55 % (727 GiB of 1,331 GiB)")
 }
 
 func TestAnAssumedReplicationIsAConditionOnlyIfItCounts(t *testing.T) {

@@ -107,7 +107,7 @@ func TestConfirmingASteadyUsageChangesNoFigure(t *testing.T) {
 	}
 }
 
-func TestOnlyStrictAndDetailsAskAboutASteadyUsage(t *testing.T) {
+func TestEveryScreenSaysOnceHowToConfirmASteadyUsage(t *testing.T) {
 	t.Parallel()
 	today := load(adviceForms(4)["measured"])
 	a, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs("orders:retention=5d")...))
@@ -115,9 +115,10 @@ func TestOnlyStrictAndDetailsAskAboutASteadyUsage(t *testing.T) {
 	for _, terminal := range []answer.Terminal{{}, {Strict: true}, {Details: true}} {
 		var screen strings.Builder
 		require.NoError(t, terminal.Write(&screen, a))
-		assert.Contains(t, screen.String(), "Assumed  today=steady-state")
+		assert.Contains(t, screen.String(), ", if today's usage has stopped growing\n")
+		assert.Contains(t, screen.String(), "or today=steady-state, to remove the condition")
 		assert.Equal(t, terminal.Details, strings.Contains(screen.String(), "oldest.record=AGE"))
-		assert.Equal(t, terminal.Details || terminal.Strict, strings.Contains(screen.String(), "Next     today=steady-state"))
+		assert.NotContains(t, screen.String(), "Next     today=steady-state", "the hint stands once")
 	}
 }
 

@@ -125,7 +125,7 @@ func TestHeadlineOfALossKeepsTheNewDateAndItsConditions(t *testing.T) {
 		{"", "retention=5d", `older than 5 days.* full after 125 days instead of 69`},
 		{"aiven", "retention=5d", `deletes records.* blocks writes after 112 days instead of 56`},
 		{"aiven", "retention=108h", `deletes records.* blocks writes after \d+ days[^,]*`},
-		{"yandex", "retention=60h brokers=6", `deletes records.* above the 80 % limit after 355 days after a reassignment`},
+		{"yandex", "retention=60h brokers=6", `deletes records.* above the 80 % limit after 355 days; this needs a reassignment`},
 	} {
 		b := compareOn(t, c.service, today, c.changes).Brief()
 		assert.Regexp(t, c.want, b.Headline)

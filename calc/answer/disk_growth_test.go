@@ -95,7 +95,12 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 			3+r.IntN(5), 1+r.IntN(2), 35+r.IntN(10), 1100+r.IntN(400))
 		changes := []string{"retention=7d", "replicas=3", "throughput=2.5x"}[draw%3]
 		holds := func(settings ...string) {
-			assert.Equal(t, "ok", change(t, today, changes+" "+strings.Join(settings, " ")).Status, "%s --with %s %s", today, changes, settings)
+			b, status := change(t, today, changes+" "+strings.Join(settings, " ")), "ok"
+			if strings.HasPrefix(settings[0], "retention.ms=") { // the change needs the space that the cut frees
+				status = "unknown"
+				assert.Regexp(t, `below 80 % for 1 year.*, if (at least \d+ % of the|all) used space has this retention`, b.Headline)
+			}
+			assert.Equal(t, status, b.Status, "%s --with %s %s", today, changes, settings)
 		}
 		fixes := change(t, today, changes).Fixes
 		require.NotEmpty(t, fixes, today)

@@ -30,7 +30,12 @@ func TestEveryQuestionDoubtsTheSameInput(t *testing.T) {
 		briefs := diskQuestions(t, loadAny(c.settings))
 		require.Len(t, briefs, 4, c.settings)
 		for name, b := range briefs {
-			assert.Equal(t, c.status, b.Status, "%s %s: %s", name, c.settings, b.Headline)
+			status := c.status
+			if name == "compare" && c.text == "93 %" { // it has a verdict, which is above the limit whatever the doubt adds
+				status = "tight"
+				assert.Contains(t, strings.Join(b.Findings, " "), "older than the settings explain")
+			}
+			assert.Equal(t, status, b.Status, "%s %s: %s", name, c.settings, b.Headline)
 			assert.Contains(t, b.Headline+b.Cause+strings.Join(b.Findings, " "), c.text, "%s %s", name, c.settings)
 		}
 	}

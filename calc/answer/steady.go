@@ -106,7 +106,7 @@ func addYoungLog(d *brief.Draft, o scenario.Omissions, disk LogDir, asks bool) {
 	if unnamed := cluster.DiskUsageOf(o.Description); unnamed != nil && unnamed.Name == worst.Topic { // it has neither a name nor one age
 		open.Tells, asks = "", false
 	}
-	if asks {
+	if asks && d.Limit.Status(disk.Peak, disk.Size) != brief.Tight { // no age brings such a disk below the limit
 		askForAge(d, open, risk, len(logs) > 1, disk)
 		return
 	}

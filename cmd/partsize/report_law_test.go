@@ -186,6 +186,7 @@ var optionWords = []struct {
 
 var (
 	severalDisks = regexp.MustCompile(`^(\d+) disks of ([\d.]+) (\w+) per broker`)
+	thousands    = regexp.MustCompile(`(\d),(\d{3})`)
 	holdsOnly    = regexp.MustCompile(`for the next (\d+) days only`)
 )
 
@@ -196,6 +197,7 @@ next:
 			settings = append(settings, fmt.Sprintf("disk=%.3f%s", numberIn(t, parts[1])*numberIn(t, parts[2])/float64(max(q.volumes, 1)), parts[3]))
 			continue
 		}
+		words = thousands.ReplaceAllString(words, "$1$2")
 		for _, known := range optionWords {
 			if known.label.MatchString(words) {
 				settings = append(settings, known.label.ReplaceAllString(words, known.setting))
@@ -266,6 +268,7 @@ func assertCostsCanBeRepeated(t *testing.T, report string, pricesBrokers bool) {
 	_, line, found := strings.Cut(report, "- Cost per month: ")
 	require.True(t, found, report)
 	line, _, _ = strings.Cut(line, "\n")
+	line, _, _ = strings.Cut(line, ". ")
 	var totals []float64
 	for calculation := range strings.SplitSeq(line, ", and ") {
 		terms, total, _ := strings.Cut(calculation, " = ")

@@ -200,8 +200,9 @@ func assertReportHasTheExport(t *testing.T, report string, q handedOver) {
 		assert.NotContains(t, report, "```")
 		return
 	}
-	assert.Contains(t, report, "```sh\n"+script+"```")
-	for line := range strings.Lines(stderr) {
+	asReported := strings.NewReplacer("my-topic", "TOPIC_NAME") // a report names no topic that the user did not enter
+	assert.Contains(t, report, "```sh\n"+asReported.Replace(script)+"```")
+	for line := range strings.Lines(asReported.Replace(stderr)) {
 		warning := strings.TrimPrefix(line, "partsize: warning: ")
 		if date := deadlineOfExport.FindStringSubmatch(warning); date != nil { // the report has it at its top
 			warning = date[1]
