@@ -143,10 +143,11 @@ func checkDatesOfLine(t *testing.T, r *rand.Rand) {
 // assertDeadline allows for the last digit of a deadline in months.
 func assertDeadline(t *testing.T, days, tolerance float64, report string) {
 	t.Helper()
-	if regexp.MustCompile(`Deadline:? \d+ months`).MatchString(report) {
-		assert.InDelta(t, days, 30.4*numbersIn(t, `Deadline:? (\d+) months`, report)[0], 30+tolerance, report)
+	const start = `Deadline:? (?:by [\d-]+, in )?`
+	if regexp.MustCompile(start + `\d+ months`).MatchString(report) {
+		assert.InDelta(t, days, 30.4*numbersIn(t, start+`(\d+) months`, report)[0], 30+tolerance, report)
 	} else {
-		assert.InDelta(t, days, daysAfter(t, "Deadline:? ", report), tolerance, report)
+		assert.InDelta(t, days, daysAfter(t, start, report), tolerance, report)
 	}
 }
 
