@@ -31,7 +31,7 @@ func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
 		{"disk=42TiB", "tight", `^Above the 80 % limit after 11 months: (?s:.*)/data/a on broker 2`},
 		{"disk=6TiB&horizon=30d", "ok", `/data/a on broker 2 is full in about 4[89] days`},
 		{"disk=6TiB&service=strimzi", "fails", `4[89] days`},
-		{"disk=6TiB&service=amazon-msk", "fails", `4[89] days`},
+		{"disk=6TiB&service=amazon-msk", "fails", `^Amazon MSK Provisioned rejects this input. Each broker has one data volume\n`},
 	} {
 		t.Run(c.cluster, func(t *testing.T) {
 			t.Parallel()

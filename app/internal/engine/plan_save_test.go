@@ -103,7 +103,7 @@ func TestReleasedPlansWithExtracts(t *testing.T) {
 		"saved-listing.json":    {"ok", "at 5 %"},
 		"saved-properties.json": {"unknown", "53 %"},
 		"saved-levels.json":     {"fails", "1 day 11 hours"},
-		"saved-configs.json":    {"unknown", "80 %"},
+		"saved-configs.json":    {"tight", "80 %"},
 		"saved-filtered.json":   {"fails", "1 day 11 hours"},
 		"saved-manifests.json":  {"fails", "1 day 11 hours"},
 		"saved-session.json":    {"unknown", "54 %"},

@@ -77,7 +77,7 @@ Input
 
 Add      audit:throughput=RATE
 `, d.Brief().Screen(brief.Style{}))
-	assert.Contains(t, string(d.Brief().Report(brief.Handover{})), "\n**With retention.ms=2d (what-if): The result is unknown")
+	assert.Contains(t, string(d.Brief().Report(brief.Handover{})), "\n**With retention time 2 days (what-if): The result is unknown")
 }
 
 func TestAnyDraftFitsTheWidthOfTheScreen(t *testing.T) {
