@@ -116,7 +116,7 @@ func TestEveryScreenSaysOnceHowToConfirmASteadyUsage(t *testing.T) {
 		var screen strings.Builder
 		require.NoError(t, terminal.Write(&screen, a))
 		assert.Contains(t, screen.String(), ", if today's usage has stopped growing\n")
-		assert.Contains(t, screen.String(), "or today=steady-state, to remove the condition")
+		assert.Regexp(t, `or today=steady-state, to remove the\s+condition`, screen.String())
 		assert.Equal(t, terminal.Details, strings.Contains(screen.String(), "oldest.record=AGE"))
 		assert.NotContains(t, screen.String(), "Next     today=steady-state", "the hint stands once")
 	}

@@ -96,7 +96,8 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 		changes := []string{"retention=7d", "replicas=3", "throughput=2.5x"}[draw%3]
 		holds := func(settings ...string) {
 			b, status := change(t, today, changes+" "+strings.Join(settings, " ")), "ok"
-			if strings.HasPrefix(settings[0], "retention.ms=") { // the change needs the space that the cut frees
+			kept, isRetention := strings.CutPrefix(settings[0], "retention.ms=")
+			if time, _ := units.ParseMillis(kept); isRetention && time < 4*units.Day { // the change needs the space that the cut frees
 				status = "unknown"
 				assert.Regexp(t, `below 80 % for 1 year.*, if (at least \d+ % of the|all) used space has this retention`, b.Headline)
 			}
