@@ -99,7 +99,7 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 			kept, isRetention := strings.CutPrefix(settings[0], "retention.ms=")
 			if time, _ := units.ParseMillis(kept); isRetention && time < 4*units.Day { // the change needs the space that the cut frees
 				status = "unknown"
-				assert.Regexp(t, `below 80 % for 1 year.*, if (at least \d+ % of the|all) used space has this retention`, b.Headline)
+				assert.Regexp(t, `(below 80 % for 1 year.*, if at least \d+ % of the|fits at (7\d|80) % for 1 year.*, if all) used space has this retention`, b.Headline)
 			}
 			assert.Equal(t, status, b.Status, "%s --with %s %s", today, changes, settings)
 		}

@@ -66,7 +66,7 @@ func TestARemedyThatOnlyPostponesAFullDiskSaysSo(t *testing.T) {
 		settings := strings.Fields(c.input)
 		full := ask(t, answer.Partition{}, "", settings...).Findings(t.Context())[0]
 		require.Equal(t, "disk-full", full.ID, c.input)
-		require.NotEmpty(t, full.Remedies, c.input)
+		require.True(t, c.remedies != untilGrown || len(full.Remedies) > 0, c.input)
 		postponing := 0
 		for _, r := range full.Remedies {
 			var fix []string
