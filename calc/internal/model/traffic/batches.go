@@ -4,19 +4,37 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 
 // This file tells a batch that has ended from a flood, where no earlier day shows a similar one.
 
-// hasSubsided reports whether the youngest cell has received its amount before the last minutes, by both the dates and the second
-// size of a listing.
-func (p *past) hasSubsided() bool {
-	youngest := p.cells[0]
-	if !p.Remeasured || youngest.to < subsidesWithin || max(p.Live, p.Unconfirmed, p.Recent) > 0 {
-		return false
-	}
-	return down.beyond(share(p.Since(subsidedFor), youngest.to, subsidedFor), youngest.amount, batchPeak)
+// latest returns the cell of the present, as it was before a rise was taken out of the past.
+func (p *past) latest() cell {
+	c := p.cells[0]
+	c.amount = p.Since(c.to)
+	return c
 }
 
-// wasBatch reports whether a rise that would pass for the new level is a single batch, which may lie in two cells.
+// hasSubsided reports whether the last minutes are far below a level, by both the dates and the second size of a listing.
+func (p *past) hasSubsided(level int64) bool {
+	c := p.cells[0]
+	if !p.Remeasured || c.to < subsidesWithin || max(p.Live, p.Unconfirmed, p.Recent) > 0 {
+		return false
+	}
+	c.amount = share(p.Since(subsidedFor), c.to, subsidedFor)
+	return down.beyond(c.level(), level, batchPeak)
+}
+
+// wasBatch reports whether a rise that would pass for the new level is a single batch, which may lie in two cells. The segments at
+// its ends spread a little of it over further ones.
 func (p *past) wasBatch(s shift) bool {
-	return s.isClear && len(p.cells.between(0, s.to)) <= 2 && p.hasSubsided()
+	if !s.isClear || !p.hasHours() || !p.hasSubsided(max(p.latest().level(), s.level)) {
+		return false
+	}
+	excess := func(c cell) int64 { return c.amount - share(s.before, c.weight, wholeDay) }
+	run := p.cells.between(0, s.to)
+	for i := range run {
+		if excess(run[i:min(i+2, len(run))].joined()) >= times(excess(s.cell), nearlyAll) {
+			return true
+		}
+	}
+	return false
 }
 
 // quarters returns the lowest and the highest level of any quarter of a short past.
@@ -35,7 +53,8 @@ func (all cells) quarters() (lowest, highest int64) {
 func (p *past) endedBatches() (batches []cell) {
 	usual := intmath.Median(p.cells.levels())
 	isHigh := func(level int64) bool { return up.beyond(level, usual, batchPeak) }
-	if usual == 0 || isHigh(max(p.Live, p.Unconfirmed, p.Recent)) || isHigh(p.cells[0].level()) && !p.hasSubsided() {
+	latest := p.latest().level()
+	if usual == 0 || isHigh(max(p.Live, p.Unconfirmed, p.Recent)) || isHigh(latest) && !p.hasSubsided(latest) {
 		return nil
 	}
 	high := 0
@@ -50,6 +69,15 @@ func (p *past) endedBatches() (batches []cell) {
 		return nil
 	}
 	return batches
+}
+
+// boundOf returns the highest level if some batches in a short past are the beginning of more.
+func (p *past) boundOf(batches []cell) int64 {
+	if only := batches[0]; len(batches) == 1 && only.from >= max(Present, only.to-only.from) { // a flood does not pause that long
+		return p.cells.joined().level()
+	}
+	_, highest := p.cells.quarters()
+	return highest
 }
 
 // spread returns the mean level and that of the busiest quarter, if some batches recur. Several recur as often as the past shows. A
