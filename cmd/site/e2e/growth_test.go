@@ -46,7 +46,7 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	p.waitGone(wide + " [data-readings] text")
 	x, y := p.center(wide + slider)
 	p.mouse(input.DispatchMouseEventTypeMouseMoved, x, y)
-	readsAsCLI(wide, 7)
+	readsAsCLI(wide, 6)
 	x, y = p.resize(390, 844).center(narrow + slider)
 	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchStart", TouchPoints: []*input.TouchPoint{{X: x, Y: y}}})
 	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: "touchEnd", TouchPoints: []*input.TouchPoint{}})

@@ -23,7 +23,7 @@ func TestJobSendTheResult(t *testing.T) {
 	p.fill("topics.0.topic.produce", "7MB/s")
 	p.waitText("#sentence", "What is the retention time today?")
 	p.fill("today.topics.0.retention.ms", "7d")
-	p.waitText(curve, "days full")
+	p.waitText(curve, "3 d 6 h full")
 	p.click("#share")
 	p.waitText("#share-no-link", "cannot hold the pasted files")
 	assert.NotContains(t, p.text("#sharing"), "disk=2TB&")
