@@ -78,3 +78,9 @@ func TestThePictureOfALinkHasTheCostAndTheCopiedData(t *testing.T) {
 		assert.Regexp(t, `copies about 4\.08 TB\. Brokers and storage cost 5,584 EUR per month`, words, source)
 	}
 }
+
+func TestASentenceOfAReportStartsWithACapital(t *testing.T) {
+	t.Parallel()
+	report := outputIn(t, nil, "size --service aiven brokers=3 storage=2400GiB disk.used=67% disk.growth=3GiB/day --format md")
+	assert.Regexp(t, `\. Instance storage 2400.GiB is the total`, report)
+}

@@ -322,3 +322,11 @@ func TestUnsavedEditsAreDiscardedOnlyOnRequest(t *testing.T) {
 		}
 	}
 }
+
+// The link of a report has the storage as it was typed, which stands for the size of each disk.
+func TestTodaysStorageNeedsNoDiskSize(t *testing.T) {
+	t.Parallel()
+	const link = "v=1&view=cluster&service=aiven&disk.growth=3GiB/day&storage=2400GiB&c-source=scenario&typed=v%3D1%26:disk.used:%3D67%2525&spread=auto&" +
+		"baseline.plan=v%3D1%26view%3Dservice%26service%3Daiven%26disk.growth%3D3GiB/day%26storage%3D2400GiB%26spread%3Dauto%26brokers%3D3%26disk.used%3D67%2525&brokers=3"
+	assert.Regexp(t, `Aiven blocks writes after 74.days`, newBrowserTab(t, newStorage(), link).headline())
+}

@@ -30,8 +30,8 @@ func (j *job) missingToday() (fields []string) {
 	}
 	needsHardware := !hasTopics || j.hasUsage() || j.Plan.View() == link.ClusterView
 	for _, key := range hardware {
-		isInDirs := key == "disk" && strings.Contains(today.Cluster.Get(view.LogDirs), ":")
-		if needsHardware && today.Cluster.Get(key) == "" && !isInDirs {
+		isImplied := key == "disk" && (strings.Contains(today.Cluster.Get(view.LogDirs), ":") || today.Cluster.Get("storage") != "")
+		if needsHardware && today.Cluster.Get(key) == "" && !isImplied {
 			fields = append(fields, view.TodayField(key))
 		}
 	}

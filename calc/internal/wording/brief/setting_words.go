@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -51,7 +52,7 @@ func pairInWords(key, value string) string {
 }
 
 // settingInText matches a word that may be a key, with its topic and its value. It must not be part of a path or of a longer name.
-var settingInText = regexp.MustCompile(`(^|[\s(])((?:[\w.-]+:)?[a-z]+(?:\.[a-z]+)*)(=[^\s,;)]*[^\s,;).])?([\w/-]|\.\w)?`) //text:no
+var settingInText = regexp.MustCompile(`(^|\. |[\s(])((?:[\w.-]+:)?[a-z]+(?:\.[a-z]+)*)(=[^\s,;)]*[^\s,;).])?([\w/-]|\.\w)?`) //text:no
 
 // withoutKeys replaces the keys in some text with their labels. Text with a command stays as it is.
 func withoutKeys(words string) string {
@@ -64,6 +65,9 @@ func withoutKeys(words string) string {
 		own := names.WithoutTopic(key)
 		if isKey := value != "" || strings.Contains(own, ".") && SettingInWords(own) != own; !isKey || groups[4] != "" {
 			return match
+		}
+		if startsSentence := before == ". " || before == "" && strings.HasSuffix(words, "."); startsSentence {
+			return before + textfmt.Capital(pairInWords(key, value))
 		}
 		return before + pairInWords(key, value)
 	})
