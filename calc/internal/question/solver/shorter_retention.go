@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -84,7 +85,7 @@ func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
 		if longer == nil {
 			break
 		}
-		if s.fitsWith(s.cut(longer)) {
+		if s.fitsWith(a, s.cut(longer)) {
 			if fix, ok = s.cutFewest(a, longer); ok {
 				return fix, true
 			}
@@ -97,11 +98,14 @@ func (s *solver) shorterRetention(a *attempt) (fix testedFix, ok bool) {
 }
 
 // fitsWith reports whether the disks are large enough with some settings. It leaves out the service's other rules, which take far
-// longer to check.
-func (s *solver) fitsWith(settings []core.Pair) bool {
+// longer to check. A fix that needs over twice the balanced brokers of the attempt without it is not worth its deletions.
+func (s *solver) fitsWith(without *attempt, settings []core.Pair) bool {
 	other, err := s.with(settings...)
 	if err != nil {
 		return false
+	}
+	if s.target == Brokers {
+		other.mostBrokers = max(2*without.workload.sizes.EvenBrokers(s.usageLimit(s.disk)), usage.ReasonableBrokers(0))
 	}
 	a, err := other.search()
 	return err == nil && a.fits
@@ -112,7 +116,7 @@ func (s *solver) fitsWith(settings []core.Pair) bool {
 func (s *solver) cutFewest(a *attempt, topics []cuttable) (fix testedFix, ok bool) {
 	tooFew, enough := 0, len(topics)
 	for n := 1; enough-tooFew > 1 && s.progress.alive(); n = (tooFew + enough) / 2 {
-		if s.fitsWith(s.cut(topics[:n])) {
+		if s.fitsWith(a, s.cut(topics[:n])) {
 			enough = n
 		} else {
 			tooFew = n
