@@ -20,7 +20,7 @@ func TestAPlanOfFilesKeepsTheObservedGrowth(t *testing.T) {
 		assert.Equal(t, view.Entry{Today: "10 GB a day"}, view.ChangeOf(p.Plan).Entry(view.ClusterRow, view.DiskGrowth))
 		assert.Contains(t, plain(p.plan().Headline), "80 days")
 		assert.NotNil(t, p.plan().Course)
-		assert.Contains(t, plain(p.plan().Cases[0].Sentence), "This includes 1 year of the observed growth.")
+		assert.Contains(t, plain(p.plan().Cases[0].Sentence), "This is the peak within 1 year, with the observed growth.")
 		p.SolveFor("disk")
 		size, err := units.ParseBytes(p.plan().Solved.Get("disk"))
 		require.NoError(t, err)

@@ -59,3 +59,14 @@ func TestGuardsTheReportOfADashboardHasItsCommandAndTheTimeOfItsUndo(t *testing.
 	const want = `(?s)TOPIC_NAME.*--add-config retention\.ms=345600000.*no earlier than 8 days.*--add-config retention\.ms=604800000`
 	assert.Regexp(t, want, reportOf(t, sale, ""))
 }
+
+func TestAReportNamesNoTopicForTheUsedSpace(t *testing.T) {
+	t.Parallel()
+	const sale = "v=1&view=cluster&throughput.factor=3x&throughput.for=4d&c-source=scenario&spread=auto&all.topics=v%3D1%26retention.ms%3D7d&" +
+		"typed=v%3D1%26:disk.used:%3D45%2525&brokers=6&disk=6.5TB&retention.ms=7d&baseline.plan=v%3D1%26view%3Dcluster%26c-source%3Dscenario%26spread%3Dauto%26" +
+		"all.topics%3Dv%253D1%2526retention.ms%253D7d%26brokers%3D6%26disk%3D4TB%26retention.ms%3D7d%26disk.used%3D45%2525"
+	p := newBrowserTab(t, newStorage(), sale).page
+	report := get(p, view.ReportPanel, func(r *view.Request) { *r = p.PlanRequest() }).Text
+	assert.Contains(t, report, "Keep the records for")
+	assert.NotContains(t, report, "Keep topic")
+}

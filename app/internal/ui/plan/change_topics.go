@@ -49,11 +49,12 @@ func (v *View) changeTopics() ui.Node {
 		ui.El("p.more", v.moreTopics(len(topics)-len(rows)), v.filter()), adders).On("paste", v.onPaste)
 }
 
-// offersRate reports whether the line of all topics has a field for today's throughput, which may explain a growth of the disks.
-// Once that setting has had a Try, it keeps its line in the fold.
+// offersRate reports whether the line of all topics has a field for today's throughput, which may explain a growth of the disks,
+// or show how much space another retention frees. Once that setting has had a Try, it keeps its line in the fold.
 func (v *View) offersRate() bool {
 	v.table.hasTriedRate = v.table.hasTriedRate || v.change.Entry(view.ClusterRow, store.PerTopic).IsChanged()
-	isWanted := v.change.Today(view.ClusterRow).Get(view.DiskGrowth) != "" || v.isInUse(store.PerTopic)
+	isWanted := v.change.Today(view.ClusterRow).Get(view.DiskGrowth) != "" || v.isInUse(store.PerTopic) ||
+		v.change.Entry(view.ClusterRow, "retention.ms").IsChanged()
 	return isWanted && v.change.IsTyped() && view.TopicsOf(v.plan) == nil && !v.table.hasTriedRate
 }
 

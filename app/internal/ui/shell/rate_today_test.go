@@ -39,3 +39,11 @@ func TestAMissingThroughputLeadsToTheLineOfAllTopics(t *testing.T) {
 	assert.Empty(t, v.find(func(c control) bool { return c.name() == "today:segment.ms" }), "the fold stays closed")
 	assert.Empty(t, v.shows("today:topic.produce"))
 }
+
+func TestACutThatAsksForTodaysThroughputHasAFieldForIt(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.EmptyChangeLink()).fill("today:brokers=3 today:disk=2TB today:disk.used=84% today:retention.ms=5d today:replication.factor=3 retention.ms=3d")
+	assert.Contains(t, v.text("sentence"), "at best")
+	assert.NotContains(t, v.text("topics"), "not needed")
+	assert.Equal(t, "optional", v.field("today:topic.produce").attribute("placeholder"))
+}
