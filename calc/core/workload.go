@@ -237,6 +237,7 @@ func (w *workload) units(r units.Rate) uint64 {
 // source goes through a workload and the steps of a scenario. It is a [StepSource].
 type source struct {
 	w       *workload
+	later   *workload    // follows w, if that is only the time before its load; see [workload.beforeLoad]
 	steps   []sim.Step   // the scenario's remaining steps
 	pos     units.Millis // all traffic before this time has been returned
 	due     uint64       // units of traffic until the next call
@@ -261,7 +262,11 @@ type ratePart struct {
 
 // newSource is a source of the traffic and of steps in order of time.
 func (w *workload) newSource(steps []sim.Step) *source {
-	return &source{w: w, steps: steps, month: -1, past: w.pastParts()}
+	s := &source{w: w, steps: steps, month: -1, past: w.pastParts()}
+	if before := w.beforeLoad(); before != nil {
+		s.w, s.later = before, w
+	}
+	return s
 }
 
 // Clone is a source of the steps that are left.
@@ -278,8 +283,11 @@ func (s *source) Next() (sim.Step, bool) {
 		s.held = false
 		return s.rest, true
 	}
-	w := s.w
 	for {
+		if s.later != nil && s.pos > s.w.until {
+			s.startLoad()
+		}
+		w := s.w
 		until := w.until + 1 // a run ends at the next step, or with the workload
 		if len(s.steps) > 0 {
 			// A step is due once the traffic before it has been returned. s.pos ends at w.until+1, so without the second term a step

@@ -1,6 +1,8 @@
 package core
 
 import (
+	"cmp"
+
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -14,7 +16,7 @@ type earlierTraffic struct {
 
 // PastTraffic implements [sim.Producers].
 func (s *source) PastTraffic() sim.Traffic {
-	w := *s.w.withoutLoad()
+	w := *cmp.Or(s.later, s.w).withoutLoad()
 	w.backlog, w.history, w.runCache = backlog{}, history{}, nil
 	w.growth, w.stop = 0, units.Never
 	if !w.burstsInPast() {
