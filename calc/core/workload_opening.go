@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file plays the time before a later load as a workload of its own. Its appends then do not depend on the size or the length of the
@@ -36,10 +37,10 @@ func (s *source) OpeningID() string {
 }
 
 // Opening implements [sim.Forking].
-func (s *source) Opening() sim.StepSource {
+func (s *source) Opening() (steps sim.StepSource, end units.Millis) {
 	opening := *s
 	opening.later = nil
-	return &opening
+	return &opening, s.later.load.From
 }
 
 // After implements [sim.Forking].

@@ -40,6 +40,7 @@ func drawSales(t *rapid.T) (first, second sale) {
 	first.settings += one("", "produce.daily=40,160,130,70", "produce.daily=0,200", "produce.weekly=120,120,120,120,120,50,10")
 	first.settings += one("retention.ms=1d", "retention.ms=7d", "retention.ms=-1", "retention.bytes=20GB")
 	first.settings += one("", "segment.bytes=256MiB", "segment.ms=1h", "file.delete.delay.ms=2h")
+	first.settings += one("", "", "file.delete.delay.ms=0", "segment.jitter.ms=10min", "preallocate=true", "retention.ms=2h") // most need stepping
 	first.settings += one("", "record.value=100", "batch.size=1000000 linger.ms=500", "producers=7")
 	first.rate = rapid.Int64Range(1, 999).Draw(t, "rate") * rapid.SampledFrom([]int64{1000, 7, 3001}).Draw(t, "unit")
 	first.from = units.Millis(rapid.IntRange(1, 29*24).Draw(t, "in")) * units.Hour
@@ -70,7 +71,6 @@ func TestALoadChangesNoAppendBeforeItStarts(t *testing.T) {
 
 func TestASurveyContinuesFromTheOpeningOfAnotherLoad(t *testing.T) {
 	const width = 3 * units.Hour
-	var drawn, continued int
 	testseed.CheckTimes(t, 100, func(t *rapid.T) {
 		first, second := drawSales(t)
 		today := first.today(t)
@@ -82,21 +82,18 @@ func TestASurveyContinuesFromTheOpeningOfAnotherLoad(t *testing.T) {
 
 		want := sim.SurveyUntil(plan, nil, width, nil)
 		plan.Opening, _ = sim.SurveyOpening(other, nil, width, nil)
-		if drawn++; plan.Opening != nil {
-			continued++
-		}
+		require.NotNil(t, plan.Opening)
 		var got *sim.Timeline
 		for range 2 { // neither a survey nor the reuse of its memory changes the opening
 			got = sim.SurveyUntil(plan, got, width, nil)
 			require.Equal(t, []any{want.Peak(), want.AtPeak(), want.Counts()}, []any{got.Peak(), got.AtPeak(), got.Counts()})
-			require.Equal(t, outlinedSizes(want), outlinedSizes(got))
+			require.Equal(t, keptSizes(want), keptSizes(got))
 		}
 	})
-	assert.Greater(t, continued, drawn*3/4)
 }
 
-// outlinedSizes returns what an outline promises of each bucket.
-func outlinedSizes(t *sim.Timeline) (buckets []sim.Bucket) {
+// keptSizes returns what an opening keeps of each bucket.
+func keptSizes(t *sim.Timeline) (buckets []sim.Bucket) {
 	for _, b := range t.Envelope() {
 		buckets = append(buckets, sim.Bucket{From: b.From, To: b.To, Log: b.Log, Apparent: b.Apparent, Allocated: b.Allocated, Remote: b.Remote})
 	}
