@@ -22,6 +22,9 @@ func (r *runner) openingOf(plan sim.Plan, logs *surveyor) *sim.Opening {
 		return nil
 	}
 	return r.d.change.baseline.openings.GetIn(&r.openingPass, key, func() (*sim.Opening, bool) {
+		if r.d.isTrial && r.d.Horizon == 0 { // the automatic horizon follows the load, so the next probe has another one
+			return nil, false
+		}
 		return sim.SurveyOpening(plan, logs.spent, r.span(), logs.alive)
 	})
 }
