@@ -1,4 +1,4 @@
-// Package kafkatest starts real Kafka brokers on loopback for tests. It needs Java 17 and Maven.
+// Package kafkatest starts real Kafka brokers on loopback for tests. It needs Java 25 and Maven 3.10.
 //
 // A test that calls [Start] is skipped unless PARTSIZE_KAFKA names a release. make test-brokers sets it, and runs the tests
 // below cmd/partsize whose names start with TestRealBrokers.

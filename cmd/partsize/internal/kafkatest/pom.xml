@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The libraries of a broker and of Kafka's tools. Package kafkatest sets kafka.version, and copies them to build/. -->
+<!-- The libraries of a broker and of Kafka's tools. Package kafkatest sets the properties, and copies them to build/. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>partsize</groupId>
@@ -32,7 +32,7 @@
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-storage</artifactId>
           <version>${kafka.version}</version>
-          <classifier>test</classifier>
+          <classifier>${fixtures}</classifier>
         </dependency>
       </dependencies>
     </profile>
