@@ -29,13 +29,30 @@ func (j *job) measuredCluster() *answer.ScanResult {
 	return a.Detail.(*answer.ScanResult)
 }
 
+// sizeInFiles returns the average size of a topic's replicas as a value of partition.size, or "" if the request's files do not show it.
+func (j *job) sizeInFiles(topic string) string {
+	a, invalid := j.scan(nil, answer.Scan{SizesOnly: true})
+	if invalid != nil { // a plan may have files without any size
+		return ""
+	}
+	s := a.Detail.(*answer.ScanResult)
+	i := slices.IndexFunc(s.Topics, func(t answer.ScanTopic) bool { return t.Name == topic })
+	if i < 0 || s.Topics[i].Bytes == nil || *s.Topics[i].Bytes == 0 {
+		return ""
+	}
+	return strings.Join(strings.Fields(s.Units.Text(max(*s.Topics[i].Bytes/units.Bytes(s.Topics[i].Replicas), 1))), "")
+}
+
 func (j *job) scannedTopic() (v view.ScannedTopic) {
+	if j.Item != "" {
+		return view.ScannedTopic{Size: j.sizeInFiles(j.Item)}
+	}
 	scanned := j.measuredCluster()
 	for _, t := range scanned.Topics {
 		v.Names = append(v.Names, t.Name)
 	}
 	t := scanned.Topics[max(0, min(int(j.Index), len(v.Names)-1))]
-	v.Name = t.Name
+	v.Name, v.Size = t.Name, j.sizeInFiles(t.Name)
 	linked, _ := j.topicAlone(t.Name).Link() // the form shows invalid values
 	// The disks are the subject of the table, and a topic alone would say too little about them.
 	v.Settings = slices.DeleteFunc(linked.Shared.Without("disk", "brokers"), func(p view.Pair) bool { return link.IsOption(p.Key) })

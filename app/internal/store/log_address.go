@@ -67,7 +67,8 @@ func (s *Store) openLogAt(place view.Pairs) bool {
 		place = slices.Concat(place, link.Decode(s.visits[visit]))
 	}
 	id, name := place.Get(documentID), place.Get(logTopic)
-	if s.firstID(id) != s.firstID(s.PlanID) {
+	// The log follows an earlier link of its plan only if the user has edited that. It is the newest version then.
+	if isVersion := s.firstID(id) == s.firstID(s.PlanID); !isVersion || id != s.PlanID && s.Plan == s.lookedAt {
 		mayBeMistaken := s.ShowsPlan() && s.rowNamed(name) >= 0 && !isSample(s.Plan)
 		if !s.reopen(id) {
 			return false
@@ -75,7 +76,7 @@ func (s *Store) openLogAt(place view.Pairs) bool {
 			return true
 		}
 		if mayBeMistaken {
-			s.LinkProblems = append(s.LinkProblems, "This log belongs to another plan than the one that was open.")
+			s.LinkProblems = append(s.LinkProblems, "This log belongs to another plan or version than the one that was open.")
 		}
 	}
 	row, _ := strconv.Atoi(place.Get(openedRank))

@@ -2,9 +2,7 @@ package store
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
@@ -13,51 +11,9 @@ import (
 
 // This file offers the edits of a log to its plan. They are not written through, because Back opens the plan's earlier link.
 
-// unappliedEdits are those of a log that has been closed.
-type unappliedEdits struct {
-	planID, topic string
-	edits         view.Pairs
-}
-
-// closeLog keeps the edits of the open log for a notice on the Plan tab.
-func (s *Store) closeLog() {
-	if s.showsPlannedTopic() {
-		s.keepUnapplied(s.Topic.Name, s.logEdits())
-	}
-}
-
-// unappliedOf returns the edits that a topic of the open plan has left behind.
-func (s *Store) unappliedOf(topic string) view.Pairs {
-	for _, u := range s.unapplied {
-		if u.planID == s.PlanID && u.topic == topic {
-			return u.edits
-		}
-	}
-	return nil
-}
-
-func (s *Store) setUnapplied(topic string, edits view.Pairs) {
-	s.unapplied = slices.DeleteFunc(slices.Clone(s.unapplied), func(u unappliedEdits) bool { return u.planID == s.PlanID && u.topic == topic })
-	if len(edits) > 0 {
-		s.unapplied = append(s.unapplied, unappliedEdits{s.PlanID, topic, edits})
-	}
-}
-
-func (s *Store) keepUnapplied(topic string, edits view.Pairs) {
-	s.setUnapplied(topic, slices.Concat(s.unappliedOf(topic).Without(keysOf(edits)...), forPlan(edits)))
-}
-
-func (s *Store) dropUnapplied(topic string, edits view.Pairs) {
-	s.setUnapplied(topic, s.unappliedOf(topic).Without(keysOf(edits)...))
-}
-
-// DiscardLogEdits forgets the edits of a topic's log, whether that is open or not.
-func (s *Store) DiscardLogEdits(topic string) {
+// DiscardLogEdits returns the open log to the values of its plan.
+func (s *Store) DiscardLogEdits() {
 	s.remember("")
-	if !s.showsPlannedTopic() {
-		s.setUnapplied(topic, nil)
-		return
-	}
 	s.deriveAgain(nil)
 	s.Edited = true
 }
@@ -65,79 +21,53 @@ func (s *Store) DiscardLogEdits(topic string) {
 // LosesLogEdits reports whether a reload would discard edits of a log. Its address has them, unless the plan has files.
 func (s *Store) LosesLogEdits() bool { return len(s.Plan.Files) > 0 && len(forPlan(s.logEdits())) > 0 }
 
-// editNotices says that the answer of the open log is not that of its plan.
-func (s *Store) editNotices() []view.Notice {
+// EditsOfLog splits the edits of the open log into those that [Store.ApplyLog] enters, and the invalid ones.
+func (s *Store) EditsOfLog() (valid, invalid view.Pairs) {
 	edits := forPlan(s.logEdits())
 	if len(edits) == 0 {
-		return nil
+		return nil, nil
 	}
-	return []view.Notice{offerEdits(view.Noticef(view.Warning, "This log differs from the plan: %s.", view.Code(editsText(edits))), s.Topic.Name)}
-}
-
-// unappliedNotices says that the plan lacks the edits of closed logs.
-func (s *Store) unappliedNotices() (notices []view.Notice) {
-	for _, u := range s.unapplied {
-		if u.planID == s.PlanID && s.rowNamed(u.topic) >= 0 {
-			n := view.Noticef(view.Warning, "This plan lacks your edits in the log of %s: %s.", view.Code(view.Clip(u.topic)), view.Code(editsText(u.edits)))
-			notices = append(notices, offerEdits(n, u.topic))
+	known := invalidKeys(s.Topic.planned)
+	areValid := func(edits view.Pairs) bool {
+		isNew := func(key string) bool { return !slices.Contains(known, key) }
+		return !slices.ContainsFunc(edits, isMalformed) && !slices.ContainsFunc(invalidKeys(withEdits(s.Topic.planned, edits)), isNew)
+	}
+	if areValid(edits) {
+		return edits, nil
+	}
+	lacksVolume := slices.ContainsFunc(edits.Only(volumeKeys...), isMalformed) // it may have replaced another form of the throughput
+	for _, p := range edits {
+		if areValid(append(slices.Clip(valid), p)) && !(lacksVolume && slices.Contains(volumeKeys, p.Key)) {
+			valid = append(valid, p)
+		} else {
+			invalid = append(invalid, p)
 		}
 	}
-	return notices
+	return valid, invalid
 }
 
-func offerEdits(n view.Notice, topic string) view.Notice {
-	return n.With(view.Action{Label: "Apply to the plan", Act: view.ActApplyLog, Key: topic}).
-		With(view.Action{Label: "Discard", Act: view.ActDiscardLog, Key: topic})
-}
-
-// editsText lists the first few edits.
-func editsText(edits view.Pairs) string {
-	const most = 3
-	var texts []string
-	for _, p := range edits[:min(len(edits), most)] {
-		key, isTried := strings.CutPrefix(p.Key, triedEdit)
-		if !IsSetting(key) {
-			key = view.Clip(key)
+// invalidKeys returns the settings of a log that cannot be simulated, in either column.
+func invalidKeys(log link.State) (keys []string) {
+	today := withPeakRate(log).Entered()
+	for _, settings := range []view.Pairs{today, view.WithChanges(today, view.Tried(log.Options))} {
+		_, err := core.NewScenario(withUnknown(link.State{Settings: link.Input(settings), Options: log.Options}))
+		for _, p := range core.Problems(err) {
+			keys = append(keys, p.Key)
 		}
-		text := key + "=" + view.Clip(p.Value)
-		if p.Value == "" || isTried && p.Value == triedUnset {
-			text = fmt.Sprintf("%s not set", key)
-		}
-		if isTried {
-			text = fmt.Sprintf("%s (Try)", text)
-		}
-		texts = append(texts, text)
 	}
-	if len(edits) > most {
-		texts = append(texts, "…")
-	}
-	return strings.Join(texts, ", ")
+	return keys
 }
 
-// lacksTopic says why the address of a log opens its plan.
-func lacksTopic(name string, edits view.Pairs) string {
-	if edits = forPlan(edits); len(edits) > 0 {
-		return fmt.Sprintf("The plan no longer has the topic %s. Its log had these edits: %s.", view.Clip(name), editsText(edits))
-	}
-	return fmt.Sprintf("The plan no longer has the topic %s, so it has no log.", view.Clip(name))
-}
-
-// ApplyLog enters the edits of a topic's log into the plan in one undo step, and shows that. The log may have been closed.
-func (s *Store) ApplyLog(topic string) {
-	row, edits := s.rowNamed(topic), s.unappliedOf(topic)
-	if s.showsPlannedTopic() {
-		row, edits = s.Topic.rank, forPlan(s.logEdits())
-	}
-	if s.show(planTab); row < 0 {
-		return
-	}
-	_, log := s.deriveLog(OpenedTopic{table: planTab, rank: row}, edits)
+// ApplyLog enters the valid edits of the open log into its plan in one undo step, and shows that.
+func (s *Store) ApplyLog() {
+	edits, _ := s.EditsOfLog()
+	row, log := s.Topic.rank, withEdits(s.Topic.planned, edits)
+	s.show(planTab)
 	s.editPlan("", func(plan *view.Document) {
 		for _, p := range edits {
 			s.applyEdit(plan, row, log, p)
 		}
 	})
-	s.dropUnapplied(topic, edits)
 }
 
 // applyEdit enters one edit of a row's log. A new cluster has one value where the log has two, and gets that of Try.

@@ -1,12 +1,14 @@
 package store
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file tells what the user has typed in the log of a plan's topic from the plan's own values.
@@ -87,15 +89,15 @@ func withEdits(log link.State, edits view.Pairs) link.State {
 	return log.With(link.Try, link.Encode(tried))
 }
 
-// splitEditsFor separates the edits of the open log that apply to that of another topic too, and gives them their keys there.
-func (s *Store) splitEditsFor(topic string) (shared, own view.Pairs) {
+// SplitEditsFor separates the edits of the open log that apply to that of another topic too, and gives them their keys there.
+func (s *Store) SplitEditsFor(topic string) (shared, own view.Pairs) {
 	metadataKeyIn := func(topic string) string {
 		if topic == core.MetadataTopicName {
 			return "retention.ms"
 		}
 		return view.MetadataRetention
 	}
-	for _, p := range s.logEdits() {
+	for _, p := range forPlan(s.logEdits()) {
 		if column, isMetadata := strings.CutSuffix(p.Key, metadataKeyIn(s.Topic.Name)); isMetadata && (column == "" || column == triedEdit) {
 			shared = append(shared, view.Pair{Key: column + metadataKeyIn(topic), Value: p.Value})
 		} else {
@@ -124,4 +126,41 @@ func forPlan(edits view.Pairs) view.Pairs {
 		key := parseEdit(p.Key).key
 		return key == view.NameKey || !IsSetting(key) && !slices.Contains(link.InstanceKeys, key)
 	})
+}
+
+// isMalformed reports whether the text of an edit is invalid, whatever the other settings are.
+func isMalformed(p view.Pair) bool {
+	e := parseEdit(p.Key)
+	switch {
+	case p.Value == "" || e.isTried && p.Value == triedUnset:
+		return false
+	case !IsSetting(e.key):
+		_, isOption := provider.OptionOf(e.key)
+		return isOption && view.InstanceOf(nil).Set(e.key, p.Value) != nil
+	}
+	return SettingProblem(e.key, p.Value)+UnitProblem(e.key, p.Value) != ""
+}
+
+// EditsText lists the first edits of a log.
+func EditsText(edits view.Pairs) string {
+	const most = 8
+	var texts []string
+	for _, p := range edits[:min(len(edits), most)] {
+		key, isTried := strings.CutPrefix(p.Key, triedEdit)
+		if !IsSetting(key) {
+			key = view.Clip(key)
+		}
+		text := key + "=" + view.Clip(p.Value)
+		if p.Value == "" || isTried && p.Value == triedUnset {
+			text = fmt.Sprintf("%s not set", key)
+		}
+		if isTried {
+			text = fmt.Sprintf("%s (Try)", text)
+		}
+		texts = append(texts, text)
+	}
+	if len(edits) > most {
+		texts = append(texts, "…")
+	}
+	return strings.Join(texts, ", ")
 }

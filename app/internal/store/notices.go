@@ -21,7 +21,7 @@ func (s *Store) NoticesBeside(hasForm bool) []view.Notice {
 
 	switch s.tab {
 	case planTab:
-		return slices.Concat(notices, s.FilesNotices(), s.unappliedNotices(), s.planNotices())
+		return slices.Concat(notices, s.FilesNotices(), s.planNotices())
 	case runningTab:
 		return notices
 	}

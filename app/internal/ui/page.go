@@ -74,6 +74,7 @@ type Page struct {
 	open        map[string]bool // disclosures and popovers, by ID
 	opening     string          // the dialog that opens after the next render
 	openedFor   map[string]bool // the last condition of each call to OpenWhen
+	leaving     leaving
 	others      otherSettings
 	throughput  string // the throughput field that the user chose
 	sizeScope   string // the scope in which the user has edited the measured size
@@ -106,7 +107,9 @@ func NewPage(s *store.Store, dispatch func(func())) *Page {
 func (p *Page) IsRenderDue() bool { return p.dispatched > 0 }
 
 // OpenPlan is [store.Store.OpenPlan] with a new entry in the browser's history.
-func (p *Page) OpenPlan(plan view.Document) { p.Visit(func() { p.Store.OpenPlan(plan) }) }
+func (p *Page) OpenPlan(plan view.Document) {
+	p.LeaveLog(func() { p.Visit(func() { p.Store.OpenPlan(plan) }) })
+}
 
 // IsOpen reports whether a disclosure or a popover is open.
 func (p *Page) IsOpen(id string) bool { return p.open[id] }

@@ -24,11 +24,18 @@ func LogLink(row int, name string) Node {
 }
 
 func (p *Page) openLog(row int) {
-	p.open[topicMenu] = true // it takes the focus once it is drawn
-	if p.ShowsScannedTopic() {
-		p.Navigate(p.ScannedAddress(row))
+	open := func() {
+		p.open[topicMenu] = true // it takes the focus once it is drawn
+		if p.ShowsScannedTopic() {
+			p.Navigate(p.ScannedAddress(row))
+		} else {
+			p.Visit(func() { p.OpenLog(row) })
+		}
+	}
+	if _, own := p.SplitEditsFor(""); len(own) > 0 { // the next log has the others too
+		p.LeaveLog(open)
 	} else {
-		p.Visit(func() { p.OpenLog(row) })
+		open()
 	}
 }
 

@@ -69,6 +69,7 @@ type ScannedTopic struct {
 	Name              string
 	Names             []string // of all topics, by size
 	Settings, Origins Pairs
+	Size              string // the value of partition.size, if the files show one. A request with the name in Item gets only this.
 }
 
 // Running is what partsize scan shows.

@@ -57,8 +57,25 @@ func TestForwardShowsTheLogOfTheEditedTopic(t *testing.T) {
 
 	p.set(field("retention.ms"), "40d")
 	p.waitText("#sentence", "is safe")
+	p.waitText("#plan-verdict", "At risk")
 	p.click("#notices [data-act=apply-log]")
 	p.waitFor("main.plan")
+	p.waitValue(field("retention.ms"), "40d")
+
+	p.click("[data-topic=orders] .log-link")
+	p.waitText("#sentence", "is safe")
+	p.set(field("retention.ms"), "41d")
+	p.set("#topic-menu", "audit")
+	p.waitFor("#leave-log[open]")
+	p.click("#leave-log [data-act=close]")
+	p.waitGone("#leave-log[open]")
+	p.waitValue("#topic-menu", "orders")
+	p.click("#way-back")
+	p.waitFocus("#leave-log-apply")
+	p.click("#leave-log-apply")
+	p.waitFor("main.plan")
+	p.waitValue(field("retention.ms"), "41d")
+	p.click("#undo")
 	p.waitValue(field("retention.ms"), "40d")
 }
 

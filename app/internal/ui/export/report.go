@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -59,10 +60,12 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 		for _, cause := range c.result.Causes {
 			lead = append(lead, cause.String())
 		}
-		r = p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...)
+		r = p.WithScannedSize(p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
 	}
-	switch {
+	switch plan := p.TroubleOfPlan(); {
+	case plan != nil:
+		r.Options = r.Options.With(view.ReportWarning, strings.TrimSpace(fmt.Sprintf("The whole plan: %s. %s", plan.Headline, p.ScopeOfLog())))
 	case p.ShowsPlan() && p.PlanIsOfExample(), p.ShowsScannedTopic() && p.Running.Example:
 		r.Options = r.Options.With(view.ReportWarning, invented)
 	case p.ShowsPlan() && len(p.ExampleFields()) > 0:
@@ -70,7 +73,7 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 	}
 	r.Options = append(slices.Clip(r.Options), reportDay())
 	switch {
-	case p.ShowsScannedTopic():
+	case p.ShowsScannedTopic(), p.ShowsScannedLog():
 		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")
 	case c.link.NoLink != "":
 		r.Options = r.Options.With(view.ReportNoLink, c.link.NoLink)

@@ -40,7 +40,7 @@ func (sh *Shell) onClick(ctx app.Context, e app.Event) {
 			browser.SetBusy(true)
 			browser.HidePopovers()
 			sh.paste.Close()
-			sh.navigate(strings.TrimPrefix(fragment, "#"))
+			sh.Follow(strings.TrimPrefix(fragment, "#"))
 			sh.fallback = "answer"
 		}
 		return

@@ -18,15 +18,14 @@ import (
 
 const applyLabel = "Apply to the plan"
 
-// apply presses the button of the notice. Outside a browser, it cannot add an entry to the history.
+// apply presses the button of the notice.
 func (b *browserTab) apply() {
-	b.Visit = b.push
 	b.click(applyLabel)
 	b.settle()
 	require.True(b.t, b.ShowsPlan())
 }
 
-// Edits survive Back and Forward, are offered wherever the user goes, and become the values of the plan.
+// Edits survive Back and Forward, are offered when the user leaves, and become the values of the plan.
 func TestGuardsAnEditInALogIsNeverLost(t *testing.T) {
 	t.Parallel()
 	edits := link.Decode("retention.ms=90d&partitions=6&segment.ms=6h&local.retention.ms=2d&log.retention.check.interval.ms=10min&topic.produce=8KiB/s")
@@ -47,7 +46,7 @@ func TestGuardsAnEditInALogIsNeverLost(t *testing.T) {
 					require.Subset(t, b.TriedSettings(), typed, when)
 				}
 				b.travel(-1)
-				require.Contains(t, b.text("notices"), applyLabel, "on the plan")
+				require.NotContains(t, b.text("notices"), applyLabel, "on the plan")
 				b.travel(1)
 				requireTyped("after Forward")
 				if len(b.Plan.Files) == 0 {
@@ -58,8 +57,10 @@ func TestGuardsAnEditInALogIsNeverLost(t *testing.T) {
 				require.Equal(t, len(b.Plan.Files) > 0, b.LosesLogEdits())
 				if r.IntN(2) == 0 {
 					b.toPlan()
+					b.answer("apply")
+				} else {
+					b.apply()
 				}
-				b.apply()
 				require.NotContains(t, b.text("notices"), applyLabel)
 				b.log(row)
 				requireTyped("from the plan")
@@ -79,8 +80,8 @@ func TestGuardsAShortMetadataRetentionReachesThePlan(t *testing.T) {
 		b.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
 		b.settle()
 		assert.False(t, b.saysAtRisk(), kind)
-		assert.Contains(t, b.text("notices"), view.MetadataRetention+"=7d", kind)
 		b.travel(1)
+		assert.Contains(t, b.text("notices"), view.MetadataRetention+"=7d", kind)
 		assert.True(t, b.saysAtRisk(), kind)
 		assert.Equal(t, "6", b.TriedSettings().Get("partitions"), kind)
 		b.log(1)
@@ -99,8 +100,11 @@ func TestEditsOfALogCanBeDiscarded(t *testing.T) {
 		b.Set("retention.ms", "90d")
 		if b.settle(); leaves {
 			b.toPlan()
+			b.answer("discard")
+		} else {
+			b.click("Discard")
 		}
-		b.click("Discard")
+		assert.Equal(t, leaves, b.ShowsPlan())
 		assert.NotContains(t, b.text("notices"), applyLabel)
 		assert.False(t, b.saysAtRisk())
 		assert.Same(t, plan, b.Plan)
@@ -130,10 +134,10 @@ func TestAnAppliedRetentionKeepsWhatASizeWasMeasuredWith(t *testing.T) {
 	t.Parallel()
 	v := planOf(t, "brokers=3 disk=1TB", "orders topic.size=100GB partitions=3 replication.factor=3 retention.ms=3d measured.retention.ms=3d").openLog(0)
 	v.SetTry("retention.ms", "9d")
-	v.ApplyLog("orders")
+	v.ApplyLog()
 	assert.Subset(t, v.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=3d"))
 	v.openLog(0).Set("retention.ms", "1d")
-	v.ApplyLog("orders")
+	v.ApplyLog()
 	assert.Subset(t, v.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=1d"))
 }
 
@@ -184,7 +188,7 @@ func TestALogOfAnotherPlanSaysSo(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
 	b.log(0)
-	b.push(func() { b.OpenPlan(tieredPlan(t, view.MetadataRetention+"=7d")) })
+	b.OpenPlan(tieredPlan(t, view.MetadataRetention+"=7d"))
 	require.True(t, b.saysAtRisk())
 	b.travel(-1)
 	assert.False(t, b.saysAtRisk())
