@@ -65,7 +65,7 @@ func TestADateIsNullIfNeverAndAbsentIfUnknown(t *testing.T) {
 		for _, q := range []answer.Question{answer.Cluster{}, answer.Partition{}} {
 			var j struct{ Brief map[string]json.RawMessage }
 			jsonOf(t, ask(t, load(topic+settings), q), &j)
-			assert.Regexp(t, want, fmt.Sprintf("%s %s", j.Brief["full_t_ms"], j.Brief["above_limit_t_ms"]), "%T %s", q, settings)
+			assert.Regexp(t, want, string(j.Brief["full_t_ms"])+" "+string(j.Brief["above_limit_t_ms"]), "%T %s", q, settings)
 		}
 	}
 }

@@ -455,6 +455,15 @@ func (r *resolver) broker() sim.BrokerConfig {
 	return b
 }
 
+// isDefault reports whether a text is the setting's default. A broker reports the size 512KiB as 524288.
+func (s Setting) isDefault(text string) bool {
+	if text == s.Default || s.Kind != KindSize {
+		return text == s.Default
+	}
+	size, err := units.ParseBytes(text)
+	return err == nil && s.text(int64(size)) == s.Default
+}
+
 // notFollowed returns the given settings that are not simulated, are simulated only in part, or have no effect in this scenario.
 func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 	var all []NotFollowed
@@ -471,7 +480,7 @@ func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 			all = append(all, NotFollowed{key, g.text, "copied-to and copy-every have no effect without remote.storage.enable=true"})
 		case key == row.Key && g.text != row.In(r.version).Default && s.whyUnused(key) != "": // not a broker synonym
 			all = append(all, NotFollowed{key, g.text, s.whyUnused(key)})
-		case !row.Followed && g.text != row.In(r.version).Default:
+		case !row.Followed && !row.In(r.version).isDefault(g.text):
 			all = append(all, NotFollowed{key, g.text, row.Why})
 		}
 	}

@@ -181,6 +181,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 		case slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == s.Key }): // the user has replaced it
 		case applicable(s.Key):
 			add(BrokerSettings, s.File, s.Key)
+		case s.Level == Static && s.Key != cordonedDirs && inv.isOutputOfTool(s.File): // --all lists every setting that a broker has
 		default:
 			add(0, s.File, s.Key)
 		}
@@ -243,6 +244,13 @@ func (inv *Inventory) unused(use Use) []Notice {
 		}
 	}
 	return all
+}
+
+// isOutputOfTool reports whether kafka-configs.sh or kafka-topics.sh has printed a file.
+func (inv *Inventory) isOutputOfTool(name string) bool {
+	return slices.ContainsFunc(inv.Files, func(f File) bool {
+		return f.Name == name && (f.Format == kafkaconf.FormatDescribe || f.Format == kafkaconf.FormatTopics)
+	})
 }
 
 func (use Use) usesBrokerKey(key string) bool {

@@ -62,13 +62,13 @@ func TestCommandLine(t *testing.T) {
 	}{
 		{nil, "nothing to do: specify -seeds, for example -seeds 1-50, or scenario files"},
 		{[]string{"-seeds", "x"}, `-seeds x: "x" is not a number; write 1-50 or 3,7,9`},
-		{[]string{"-seeds", "1", "-kafka", "latest"}, "-kafka latest: not a release such as 4.3.1"},
+		{[]string{"-seeds", "1", "-kafka", "latest"}, "-kafka latest: not a release such as 4.4.0"},
 		{[]string{"-seeds", "1", "-jobs", "0"}, "-jobs 0: not between 1 and 64"},
 		{[]string{"-seeds", "1,1"}, "-seeds 1 and -seeds 1 are both called random-0001"},
 		{[]string{"-colour"}, "flag provided but not defined: -colour"},
 		{[]string{"absent.json"}, "absent.json"},
 		{[]string{"main.go"}, "main.go: expected an object (line 1)"},
-		{[]string{"-seeds", "1"}, "java is missing: the recorder needs a Java 17 runtime; nothing was compared"},
+		{[]string{"-seeds", "1"}, "java is missing: the recorder needs a Java 25 runtime; nothing was compared"},
 	}
 	for _, test := range tests {
 		status, _, stderr := command(t, test.args...)

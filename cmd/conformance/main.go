@@ -1,6 +1,6 @@
 // Command conformance compares the model with Apache Kafka on random scenarios.
 //
-//	conformance -seeds 1-50 -kafka 4.3.1
+//	conformance -seeds 1-50 -kafka 4.4.0
 //	conformance -kafka 4.4.0 scenario.json trace.json …
 //	conformance -compact -seeds 1-50
 //	conformance -placement -seeds 1-50
@@ -84,14 +84,14 @@ func parse(args []string, stderr io.Writer) (options, error) {
 	flags := flag.NewFlagSet("conformance", flag.ContinueOnError)
 	flags.SetOutput(stderr)
 	flags.StringVar(&seeds, "seeds", "", "generate one scenario for each of the `SEEDS`, for example 1-50 or 3,7,100-120")
-	flags.StringVar(&o.kafka, "kafka", "4.3.1", "the Kafka `VERSION` to compare with, 4.1 to 4.4")
+	flags.StringVar(&o.kafka, "kafka", "4.4.0", "the Kafka `VERSION` to compare with, 4.1 to 4.4")
 	flags.StringVar(&o.keep, "keep", "", "keep every scenario and both traces in `DIR` (default: those that differ, in build/conformance)")
 	flags.StringVar(&o.work, "work", "", "`DIR` for Kafka's log files (default: a temporary directory)")
 	flags.IntVar(&o.jobs, "jobs", min(4, runtime.NumCPU()), "run `N` Java processes in parallel")
 	flags.BoolVar(&o.placing, "placement", false, "compare the placement of replicas on brokers and log directories, instead of logs")
 	flags.BoolVar(&o.compact, "compact", false, "generate compacted topics, with the log cleaner running")
 	flags.Usage = func() {
-		fmt.Fprintln(stderr, "usage: conformance -seeds 1-50 [-compact | -placement] [-kafka 4.3.1] [-keep DIR] [-work DIR] [-jobs N] [SCENARIO or TRACE …]")
+		fmt.Fprintln(stderr, "usage: conformance -seeds 1-50 [-compact | -placement] [-kafka 4.4.0] [-keep DIR] [-work DIR] [-jobs N] [SCENARIO or TRACE …]")
 		flags.PrintDefaults()
 	}
 	if err := flags.Parse(args); err != nil {
@@ -112,7 +112,7 @@ func parse(args []string, stderr io.Writer) (options, error) {
 		return o, fmt.Errorf("-jobs %d: not between 1 and 64", o.jobs)
 	}
 	if !release.MatchString(o.kafka) {
-		return o, fmt.Errorf("-kafka %s: not a release such as 4.3.1", o.kafka)
+		return o, fmt.Errorf("-kafka %s: not a release such as 4.4.0", o.kafka)
 	}
 	root, err := moduleRoot()
 	if err != nil {

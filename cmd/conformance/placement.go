@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc/placement/trace"
@@ -69,6 +70,10 @@ func conformPlacement(ctx context.Context, o options, stdout, stderr io.Writer) 
 		}
 	}
 	fmt.Fprintf(stdout, "%d placement scenarios with Kafka %s: %d agree, %d differ.\n%d steps and cases compared.\n", c.agree+c.differ, o.kafka, c.agree, c.differ, c.rows)
+	if c.otherJava != "" {
+		fmt.Fprintf(stdout, "The model creates logs in the order of Java %s. With Java %s, the logs and so their count per directory were compared.\n",
+			modelJava, c.otherJava)
+	}
 	if c.differ > 0 {
 		return differ, nil
 	}
@@ -108,20 +113,17 @@ func (c *placementRun) compare(path, again string) error {
 	if want.KafkaVersion != c.options.kafka {
 		return fmt.Errorf("asked for Kafka %s, the recorder has %s", c.options.kafka, want.KafkaVersion)
 	}
-	if len(want.Creation) > 0 && want.JavaVersion != modelJava {
-		if c.otherJava == "" {
-			fmt.Fprintf(c.stdout, "SKIPPED: the order of creation. The model has the hash order of Java %s, and this is Java %s.\n",
-				modelJava, want.JavaVersion)
-		}
-		c.otherJava = want.JavaVersion
-		return nil
-	}
 	c.rows += len(want.Rows) + len(want.Replicas) + len(want.Creation)
 	got, err := trace.Replay(want)
 	var found []string
 	if err != nil {
 		found = []string{"the model fails, Kafka does not: " + err.Error()}
 	} else {
+		if len(want.Creation) > 0 && want.JavaVersion != modelJava {
+			c.otherJava = want.JavaVersion
+			ignoreOrder(want.Creation)
+			ignoreOrder(got.Creation)
+		}
 		for _, d := range trace.Compare(want, got) {
 			found = append(found, fmt.Sprint(d))
 		}
@@ -145,6 +147,15 @@ func (c *placementRun) compare(path, again string) error {
 	}
 	fmt.Fprintf(c.stdout, "  scenario: %s\n  rerun:    go run ./cmd/conformance -kafka %s %s\n", filepath.Join(keep, given.Name+".scenario.json"), c.options.kafka, again)
 	return c.keepFiles(keep, given.Name, scenario, data)
+}
+
+// ignoreOrder sorts the logs of each case. Kafka puts each into the directory with the fewest, so equal logs in any order give equal
+// counts per directory.
+func ignoreOrder(cases []trace.CreationCase) {
+	for i := range cases {
+		c := &cases[i]
+		c.Leaders, c.Followers = slices.Sorted(slices.Values(c.Leaders)), slices.Sorted(slices.Values(c.Followers))
+	}
 }
 
 // keepFiles writes a scenario and Kafka's trace where they stay; nowhere keeps nothing.

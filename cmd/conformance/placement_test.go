@@ -1,8 +1,10 @@
 package main
 
 import (
+	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -36,18 +38,24 @@ func TestPlacementScenarios(t *testing.T) {
 	assert.Greater(t, moves, 50, "moves that end are drawn")
 }
 
-func TestHashOrderIsComparedOnlyWithItsJava(t *testing.T) {
+func TestOrderOfCreationIsComparedOnlyWithItsJava(t *testing.T) {
 	const recorded = "../../calc/placement/testdata/golden/4.3.1/creation/creation.json"
 	data, err := os.ReadFile(recorded)
 	require.NoError(t, err)
-	for java, compared := range map[string]int{"17": 1, "21": 0} {
-		var out strings.Builder
-		c := placementRun{options: options{kafka: "4.3.1"}, directory: t.TempDir(), stdout: &out}
-		copied := strings.Replace(string(data), `"java_version":"17"`, `"java_version":"`+java+`"`, 1)
+	firstTwoLeaders := regexp.MustCompile(`"leaders":\[("[^"]+"),("[^"]+")`)
+	require.Regexp(t, firstTwoLeaders, string(data))
+	const same, swapped, oneMissing = `"leaders":[$1,$2`, `"leaders":[$2,$1`, `"leaders":[$1`
+	for _, each := range []struct {
+		java, leaders string
+		agrees        bool
+	}{{"17", same, true}, {"17", swapped, false}, {"25", swapped, true}, {"25", oneMissing, false}} {
+		c := placementRun{options: options{kafka: "4.3.1", keep: t.TempDir()}, directory: t.TempDir(), stdout: io.Discard}
+		copied := strings.Replace(string(data), `"java_version":"17"`, `"java_version":"`+each.java+`"`, 1)
+		copied = firstTwoLeaders.ReplaceAllString(copied, each.leaders)
 		require.NoError(t, os.Mkdir(filepath.Join(c.directory, "traces"), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(c.directory, "traces", "creation.json"), []byte(copied), 0o644))
 		require.NoError(t, c.compare(recorded, ""))
-		assert.Equal(t, compared, c.agree, java)
-		assert.Equal(t, compared == 0, strings.Contains(out.String(), "this is Java "+java), java)
+		assert.Equal(t, 1, c.agree+c.differ, each)
+		assert.Equal(t, each.agrees, c.agree == 1, each)
 	}
 }

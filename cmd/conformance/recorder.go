@@ -43,7 +43,7 @@ func buildRecorder(ctx context.Context, o *options) (*recorder, error) {
 		work: o.work,
 	}
 	var err error
-	if r.java, err = program("java", "a Java 17 runtime"); err != nil {
+	if r.java, err = program("java", "a Java 25 runtime"); err != nil {
 		return nil, err
 	}
 	for _, needed := range []string{"bash", "find"} {
@@ -54,7 +54,7 @@ func buildRecorder(ctx context.Context, o *options) (*recorder, error) {
 	if built(o) {
 		return &r, nil
 	}
-	maven, err := program("mvn", "Apache Maven and a Java 17 development kit")
+	maven, err := program("mvn", "Apache Maven 3.10 and a Java 25 development kit")
 	if err != nil {
 		return nil, err
 	}

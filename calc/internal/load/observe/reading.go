@@ -168,13 +168,17 @@ func (r row) matters() bool {
 
 // failures returns the problem of each file that has nothing readable, or a strict one, by the index of its source.
 func (r *reading) failures() map[int]error {
-	failed, readable, hasLog, matters := map[int]error{}, map[int]bool{}, map[int]bool{}, map[int]bool{}
+	failed, readable, isOptional, matters := map[int]error{}, map[int]bool{}, map[int]bool{}, map[int]bool{}
 	for _, row := range r.rows {
 		// "du: cannot read '/data'" shows nothing, even if a second try has replaced it.
 		hasFailed := row.pasted != nil && row.pasted.Failed != shell.Text && row.State != inventory.OutputRead
 		isRead := row.problem == nil && row.State != inventory.OutputUnused && !hasFailed
 		readable[row.source] = readable[row.source] || (isRead && row.kind() != shell.ID) // "node.id=2" alone shows nothing
-		hasLog[row.source] = hasLog[row.source] || row.isLog
+		listsGroups := row.pasted != nil && paste.ListsGroups(row.pasted)
+		isOptional[row.source] = isOptional[row.source] || row.isLog || listsGroups
+		if listsGroups {
+			failed[row.source] = cmp.Or(failed[row.source], errOnlyGroups)
+		}
 		if row.problem != nil && !matters[row.source] { // the first problem that matters is the one to report
 			failed[row.source] = row.problem
 			matters[row.source] = row.matters()
@@ -183,8 +187,9 @@ func (r *reading) failures() map[int]error {
 	hasContent := slices.Contains(slices.Collect(maps.Values(readable)), true)
 	for source := range r.sources {
 		failed[source] = cmp.Or(failed[source], errNoOutput)
-		isLogBesideContent := hasLog[source] && hasContent && !matters[source] // a server.log without a failure, beside df
-		if readable[source] || isLogBesideContent {
+		// A server.log without a failure, or the lag of consumer groups, beside df.
+		isNotNeeded := isOptional[source] && hasContent && !matters[source]
+		if readable[source] || isNotNeeded {
 			delete(failed, source)
 		}
 	}
@@ -196,7 +201,10 @@ func (r *reading) failures() map[int]error {
 	return failed
 }
 
-var errNoOutput = errors.New("no output of df, du, ls -l or Kafka's tools was found, and no storage setting")
+var (
+	errNoOutput   = errors.New("no output of df, du, ls -l or Kafka's tools was found, and no storage setting")
+	errOnlyGroups = errors.New("consumer groups show no disk usage; add the output of collect.sh or of kafka-log-dirs.sh --describe")
+)
 
 // err joins some failures, each with the name of its file.
 func (r *reading) err(failed map[int]error) (err error) {

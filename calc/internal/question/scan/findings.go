@@ -234,12 +234,15 @@ func (m *model) unlimitedGrowth(t *topic) *Finding {
 	if !t.rate.Known() && t.estimate.Records.Mean == 0 && t.estimate.AtLeast == 0 { // nothing shows that it grows
 		f.Title = fmt.Sprintf("Topic %s has no retention limit", t.Name)
 	}
-	// In three cases, a retention is not the fix. In the first, the policy lacks delete. isUnlimited has ruled out compact, so it is empty.
+	// In four cases, a retention is not the fix. In the first, the policy lacks delete. isUnlimited has ruled out compact, so it is empty.
 	if !t.today.log.Delete {
 		f.Cause, f.Next = "Its cleanup.policy is empty.", "If that is not intended, add delete to it. That deletes the records beyond its retention."
 	} else if estimate.IsRepartition(t.Name) {
 		f.Cause = "Kafka Streams deletes the records that it has processed, but this topic has a backlog."
 		f.Next = "Check that the application is running. A limit on the topic would delete unprocessed records."
+	} else if t.Name == estimate.ShareStateTopic {
+		f.Cause = "Kafka normally prunes this topic every five minutes, but it has a backlog."
+		f.Next = "Look for errors of the share coordinator in the brokers' logs. A limit on the topic would delete the state of share groups."
 	} else if t.holdsState() { // such as a changelog, or a topic whose name starts with _
 		f.Next = "Its owner probably needs every record, so plan disk space for it."
 	}

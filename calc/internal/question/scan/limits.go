@@ -118,7 +118,10 @@ func (m *model) assumptions() []core.Assumption {
 	for _, text := range append(changes, dips...) {
 		add("topic.produce", "", text)
 	}
-	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool { return t.estimate.IsPurged() })
+	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool {
+		return t.estimate.IsPurged() && t.Name != estimate.ShareStateTopic
+	})
+	about("retention.ms", "", "Kafka goes on pruning %s.", func(t *topic) bool { return t.estimate.IsPurged() && t.Name == estimate.ShareStateTopic })
 	// UnseenMargin is in thousandths.
 	about("topic.produce", "", "The throughput may be "+strconv.Itoa(traffic.UnseenMargin/10)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
 	about("record.value", "1KiB", "The scan saw no record of %s, so the record size is a guess.",

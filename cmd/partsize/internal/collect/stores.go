@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"crypto"
+	"crypto/sha1"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -139,14 +140,9 @@ func decodeJKS(data []byte, password string, keyPassword *string) (s store, err 
 	if strings.ContainsFunc(password, func(r rune) bool { return r > unicode.MaxLatin1 }) {
 		return s, errors.New("a JKS password with characters beyond ISO-8859-1 is not supported; change it in a copy with keytool")
 	}
-	jks := keystore.New(keystore.WithOrderedAliases())
-	if err := jks.Load(bytes.NewReader(data), jksPassword(password)); err != nil {
-		if !strings.Contains(err.Error(), "invalid digest") {
-			return s, errors.New("the JKS file is damaged")
-		}
-		if password != "" { // without a password, Java also skips the integrity check
-			return s, errStorePassword
-		}
+	jks, err := loadJKS(data, password)
+	if err != nil {
+		return s, err
 	}
 	var own, trusted []keystore.Certificate
 	for _, alias := range jks.Aliases() {
@@ -174,6 +170,29 @@ func decodeJKS(data []byte, password string, keyPassword *string) (s store, err 
 	}
 	return s, err
 }
+
+// loadJKS reads the entries of a JKS file. Without a password, it skips the integrity check, as Java does.
+func loadJKS(data []byte, password string) (keystore.KeyStore, error) {
+	jks, file := keystore.New(keystore.WithOrderedAliases()), bytes.NewReader(data)
+	if jks.Load(file, jksPassword(password)) == nil {
+		return jks, nil
+	}
+	// The library always checks the digest that follows the entries. With that of the empty password, only damage is left to fail.
+	entries := data[:max(len(data)-file.Len()-sha1.Size, 0)]
+	digest := sha1.Sum(slices.Concat([]byte(jksSalt), entries))
+	if jks.Load(bytes.NewReader(slices.Concat(entries, digest[:])), nil) != nil {
+		return jks, errors.New("the JKS file is damaged")
+	}
+	if password != "" {
+		return jks, errStorePassword
+	}
+	return jks, nil
+}
+
+// jksSalt stands between the password and the entries in the digest of a JKS file.
+//
+// Source: JavaKeyStore.getPreKeyedHash.
+const jksSalt = "Mighty Aphrodite" //text:no
 
 // jksPassword returns a password in ISO-8859-1, because the library treats each byte as one of Java's characters.
 func jksPassword(password string) (latin1 []byte) {
