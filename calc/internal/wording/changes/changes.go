@@ -51,6 +51,24 @@ func (d Deletes) Phrase(w brief.Words) brief.Phrase {
 // NamesTopics implements [brief.LossOfTopics].
 func (Deletes) NamesTopics() {}
 
+// DeletesOlder is the shorter retention time of one topic among others.
+type DeletesOlder struct {
+	Topic string
+	Age   units.Millis
+	IfAny bool // nobody knows the age of its records
+}
+
+// Phrase returns words such as "the change deletes records of ledger older than 1 d".
+func (d DeletesOlder) Phrase(w brief.Words) brief.Phrase {
+	if d.IfAny {
+		return w.Say("the change deletes any records of %s older than %s", Names{d.Topic}, d.Age)
+	}
+	return w.Say("the change deletes records of %s older than %s", Names{d.Topic}, d.Age)
+}
+
+// NamesTopics implements [brief.LossOfTopics].
+func (DeletesOlder) NamesTopics() {}
+
 // KeepOwnValue names the topics that a changed default does not reach.
 type KeepOwnValue struct {
 	Topics  Names
