@@ -126,10 +126,10 @@ type answerJSON struct {
 
 // JSON returns the result in the format of docs/json/cluster.md. Times are milliseconds, sizes are
 // bytes, and null means never.
-func (r *Result) JSON(warnings []string) ([]byte, error) {
+func (r *Result) JSON(sentence string, warnings []string) ([]byte, error) {
 	span, peak := r.Cluster.Peak()
 	return format.JSON(answerJSON{
-		Format: jsonFormat, Version: r.Version.String(), Sentence: r.Sentence(), Horizon: r.Horizon, Span: r.Span,
+		Format: jsonFormat, Version: r.Version.String(), Sentence: sentence, Horizon: r.Horizon, Span: r.Span,
 		Topics: r.Topics, Replicas: r.Replicas, Classes: r.Classes, Internal: r.Internal,
 		Peak: peak, PeakAt: units.Millis(span) * r.Span, Cluster: courseJSON(r.Cluster),
 		Files: orNull(r.Limits.OpenFiles), Maps: orNull(r.Limits.MemoryMaps),

@@ -70,13 +70,17 @@ func (r *Result) tryHotPartitions(before, after *side, even *usage.Workload, pro
 	return nil
 }
 
-// stepGaps returns a gap if the steps of the new description, which no figure includes, make a disk too full.
-func (r *Result) stepGaps(after *side, progress func(done, all int) bool) []gap.Gap {
+// followSteps notes the steps that the change adds, and returns a gap if those of the new description, which no figure includes, make a disk too full.
+func (r *Result) followSteps(before, after *side, progress func(done, all int) bool) []gap.Gap {
+	var stepped *cluster.Result
+	if len(after.Changes) > 0 {
+		stepped, _ = cluster.RunWorst(after.Description, 0, progress) // without a result, their effect is a gap
+	}
+	r.steps = fit.NewSteps(r.words(), before.Description, after.Description, stepped)
 	if r.Disk == nil || r.Disk.Exceeded || len(after.Changes) == 0 {
 		return nil
 	}
-	stepped, err := cluster.RunWorst(after.Description, 0, progress)
-	if err == nil {
+	if stepped != nil {
 		dir, peak := cluster.FullestDir(stepped)
 		if dir == nil || dir.Size == 0 || !r.Disk.above(Dir{Peak: peak, Size: dir.Size}) {
 			return nil

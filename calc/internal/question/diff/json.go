@@ -78,10 +78,10 @@ type dirJSON struct {
 	Usage int64       `json:"usage_permille"`
 }
 
-// JSON returns the result as partsize-diff/1.
-func (r *Result) JSON() ([]byte, error) {
+// JSON returns the result as partsize-diff/1, with the verdict of the whole answer.
+func (r *Result) JSON(headline string, fails bool) ([]byte, error) {
 	out := resultJSON{
-		Format: jsonFormat, Headline: r.Summary(), Fails: r.Fails(), Increase: r.Increase(), MaxIncrease: r.MaxIncrease,
+		Format: jsonFormat, Headline: headline, Fails: fails, Increase: r.Increase(), MaxIncrease: r.MaxIncrease,
 		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
 		Cluster: []Setting{}, Departures: []departureJSON{}, Assumed: list(r.Assumed), Warnings: list(r.Warnings),
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
@@ -74,6 +75,9 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	if all := r.departures(q); len(parts) == 0 && all != nil && !isAlert(all[0].Outcome) {
 		parts = append(parts, all[0])
 	}
+	if len(parts) == 0 && r.steps.Len() > 0 {
+		parts = append(parts, r.words().Say("%s", textfmt.Count(r.steps.Len(), "scheduled change is added", "scheduled changes are added")))
+	}
 	if len(parts) == 0 && r.limitsMetadata() {
 		parts = append(parts, brief.LimitedMetadata{})
 	}
@@ -87,9 +91,9 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	return brief.Finding{Fact: parts[0], Also: parts[1:]}
 }
 
-// isEmpty reports whether no topic and no broker changes, and no tool departs from the files.
+// isEmpty reports whether no topic and no broker changes, no step is added, and no tool departs from the files.
 func (r *Result) isEmpty() bool {
-	return len(r.Topics)+len(r.brokerChanges)+len(r.defaults.Settings)+len(r.Departures) == 0
+	return len(r.Topics)+len(r.brokerChanges)+len(r.defaults.Settings)+len(r.Departures)+r.steps.Len() == 0
 }
 
 // topicParts returns the main topic and the number of the others. The main topic is the one that grows most, or

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	escape "github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
 )
@@ -39,9 +40,16 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 	}
 	found := r.finding(code, r.totalParts())
 	lag, sizes := r.autoscalingInComment(top.Limit)
-	headline := slices.Concat([]brief.Part{verdict}, r.alerts(code), []brief.Part{lag, found.Fact}, found.Also)
+	losses, laterLosses := r.alerts(code), r.steps.Losses(r.words())
+	if laterLosses != nil {
+		losses = append(losses, brief.PlanDeletes{})
+	}
+	headline := slices.Concat([]brief.Part{verdict}, losses, []brief.Part{lag, found.Fact}, found.Also)
 	fmt.Fprintf(&m, "**%s**\n", format.SpellOut(r.words().Sentences(headline...)))
 	alerts := append(sizes, r.findings(code, headline...)...)
+	for _, loss := range textfmt.First(laterLosses, fit.NamedLosses) {
+		alerts = append(alerts, escape.Markdown(format.SpellOut(loss)))
+	}
 	for _, fault := range r.faults() {
 		alerts = append(alerts, escape.Markdown(r.words().Sentences(fault.Says)))
 	}

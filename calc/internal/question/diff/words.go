@@ -98,7 +98,7 @@ func (r *Result) defaultsLoss() string {
 
 // deletesRecords reports whether the change deletes a topic, or records that a topic keeps today.
 func (r *Result) deletesRecords() bool {
-	return r.some(func(t *Topic) bool { return t.after == nil || t.loss() != "" }) || r.defaultsLoss() != "" ||
+	return r.some(func(t *Topic) bool { return t.after == nil || t.loss() != "" }) || r.defaultsLoss() != "" || r.steps.Losses(r.words()) != nil ||
 		slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() })
 }
 

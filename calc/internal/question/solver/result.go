@@ -178,11 +178,16 @@ type GeneratedPlan struct {
 }
 
 // JSON returns the solution as partsize-size/1.
-func (r *Solution) JSON() ([]byte, error) {
+func (r *Solution) JSON() ([]byte, error) { return r.JSONWith(r.Result) }
+
+// JSONWith is [Solution.JSON] with another result in place of its own.
+func (r *Solution) JSONWith(result *Result) ([]byte, error) {
+	shown := *r
+	shown.Result = result
 	if r.Leading != nil && r.Leading() != r {
-		r.LimitAtTraffic = r.Leading().RetentionBytes
+		shown.LimitAtTraffic = r.Leading().RetentionBytes
 	}
-	return r.marshal(r)
+	return shown.marshal(&shown)
 }
 
 // Size formats bytes in the units of the result's sentences.

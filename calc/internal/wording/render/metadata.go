@@ -64,13 +64,13 @@ const (
 )
 
 // JSON returns the result as partsize-metadata-check/1.
-func (m *Metadata) JSON() ([]byte, error) {
+func (m *Metadata) JSON(unsafe bool) ([]byte, error) {
 	if m.Finding == nil {
 		return format.IndentedJSON(metadataJSON{Sentence: m.Sentence(), Assumed: []core.Assumption{}, Format: metadataFormat,
-			Verdict: nothingToCheck, Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
+			Verdict: nothingToCheck, Unsafe: unsafe, Topics: []metadataTopicJSON{}, Traps: []trapJSON{}, Warnings: append([]string{}, m.Warnings...)})
 	}
 	j := metadataJSONOf(m.Finding, m.Assumed, m.Warnings)
-	j.Sentence = m.Sentence()
+	j.Sentence, j.Unsafe = m.Sentence(), unsafe
 	if m.isUnknown() || m.restsOnProperty() {
 		j.Verdict = unknownVerdict
 		j.Covered = false

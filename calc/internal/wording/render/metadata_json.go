@@ -108,7 +108,7 @@ func some(m units.Millis) *units.Millis {
 
 func metadataJSONOf(f *core.MetadataFinding, assumed []core.Assumption, warnings []string) metadataJSON {
 	j := metadataJSON{
-		Format: metadataFormat, Verdict: verdictCodes[f.Verdict], Unsafe: Unsafe(f), From: some(f.From), Covered: f.Covered,
+		Format: metadataFormat, Verdict: verdictCodes[f.Verdict], From: some(f.From), Covered: f.Covered,
 		Retention: some(f.Retention), Horizon: f.Horizon, Topics: []metadataTopicJSON{}, Traps: []trapJSON{},
 		Restart: &restartJSON{f.Restart.At, f.Chosen, f.Restart.Segments, f.Restart.Stored, money(f.Restart.Cost), textfmt.Decimal(f.Price, 9)},
 		Least:   &leastJSON{Retention: some(f.Least.Time), Why: f.Least.Why, Advised: some(f.Least.Advised)},

@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
@@ -87,6 +88,16 @@ func (c *Service) ObjectsToUsage() bool {
 	return c.Decides.Effect < provider.Noted && c.aboutDisk(c.Decides)
 }
 
+// BlocksAtThreshold reports whether the deciding verdict is that the service blocks writes, because a broker's disk is too full.
+func (c *Service) BlocksAtThreshold() bool {
+	return c.Rows == nil && c.Decides.Effect == provider.Blocked && c.aboutDisk(c.Decides) && c.Request.Limits().Ceiling.IsThreshold()
+}
+
+// Source names the document of the deciding rule, and the day on which it was checked.
+func (c *Service) Source() string {
+	return fmt.Sprintf("%s, checked %s", c.Decides.Source.Title, c.Decides.Source.Read)
+}
+
 // With returns the check with a violation that the rules of the service do not see. It replaces their milder verdicts on the usage.
 func (c *Service) With(breach provider.Verdict) *Service {
 	if slices.ContainsFunc(c.Verdicts, func(v provider.Verdict) bool { return v.Breach() && v.Rule == breach.Rule }) {
@@ -114,11 +125,11 @@ func (c *Service) Headline() string {
 }
 
 // JSON returns the result as partsize-check/1 or partsize-check-all/1.
-func (c *Service) JSON() ([]byte, error) {
+func (c *Service) JSON(breach bool) ([]byte, error) {
 	if c.Rows != nil {
-		return format.IndentedJSON(c.tableJSON())
+		return format.IndentedJSON(c.tableJSON(breach))
 	}
-	return format.IndentedJSON(c.resultJSON())
+	return format.IndentedJSON(c.resultJSON(breach))
 }
 
 // Summary returns the headline and the deciding verdict.

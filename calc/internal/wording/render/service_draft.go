@@ -48,7 +48,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 		own.Headline.Fact = full // the failure is not to blame
 	}
 	if decides.Rule != "" && decides.Effect < provider.Noted {
-		d.Source = fmt.Sprintf("%s, checked %s", decides.Source.Title, decides.Source.Read)
+		d.Source = c.Source()
 	}
 	for _, v := range c.bySeverity() {
 		rank := brief.Note

@@ -116,10 +116,10 @@ type checkAllJSON struct {
 	Warnings    []string          `json:"warnings"`
 }
 
-func (c *Service) resultJSON() checkJSON {
+func (c *Service) resultJSON(breach bool) checkJSON {
 	j := checkJSON{
 		Format: "partsize-check/1", Service: c.Request.Service.ID, Plan: c.Request.Plan().ID,
-		Verdict: c.Decides.Effect.String(), Breach: c.Decides.Breach(), subjectJSON: c.subject(),
+		Verdict: c.Decides.Effect.String(), Breach: breach, subjectJSON: c.subject(),
 		Assumptions: append([]core.Assumption{}, c.Assumed...), Warnings: append([]string{}, c.Warnings...),
 	}
 	if c.Account != nil {
@@ -137,9 +137,9 @@ func (c *Service) resultJSON() checkJSON {
 	return j
 }
 
-func (c *Service) tableJSON() checkAllJSON {
+func (c *Service) tableJSON(breach bool) checkAllJSON {
 	j := checkAllJSON{
-		Format: "partsize-check-all/1", Breach: c.Breach(), subjectJSON: c.subject(),
+		Format: "partsize-check-all/1", Breach: breach, subjectJSON: c.subject(),
 		Assumptions: c.Assumed, Warnings: append([]string{}, c.Warnings...),
 	}
 	for _, row := range c.Rows {

@@ -1,0 +1,49 @@
+package answer
+
+import (
+	"sync"
+
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/report"
+)
+
+// This file gives an answer the verdict of the judge that judge.go has chosen. Every format reads that verdict from the brief.
+
+// leadWith gives an answer the first screen of another. unless may be nil. It is asked once somebody reads that screen, and sees the answer
+// with its own.
+func (a *Answer) leadWith(other *Answer, unless func(own, other *Answer) bool) {
+	own := *a
+	a.ledBy = other
+	a.brief = sync.OnceValue(func() *brief.Brief {
+		if unless != nil && unless(&own, other) {
+			return own.brief()
+		}
+		return other.brief()
+	})
+}
+
+// judgedBy gives the answer about one topic the verdict of an answer about the cluster. Detail stays. With showsTopic, the screen and the
+// details keep the figures of the topic.
+func (a *Answer) judgedBy(all *Answer, showsTopic bool) *Answer {
+	a.leadWith(all, nil)
+	a.Status, a.Summary, a.Fullest, a.Warnings, a.details = all.Status, all.Summary, all.Fullest, all.Warnings, all.details
+	if !showsTopic || a.topic != nil { // the details of a Partition have a verdict of their own
+		delete(a.formats, Text)
+	}
+	if showsTopic {
+		all.amend(func(d *brief.Draft) { a.judged.AddFigures(d, a.baseline) })
+	}
+	return a
+}
+
+// verdict returns what the outputs of a [Partition] or a [Compare] say about the disks.
+func (a *Answer) verdict() report.Verdict {
+	v := report.Verdict{Sentence: a.brief().Summary()}
+	if a.ledBy != nil {
+		v.Before, v.After = a.ledBy.disks.Levels(a.brief())
+	}
+	return v
+}
+
+// fails reports whether the exit code is 1, which some JSON formats have as a field.
+func (a *Answer) fails() bool { return a.Status == Fails || a.brief().Status == StatusFails }
