@@ -62,7 +62,7 @@ func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
 			d.fieldChoices(figure.Data), figureSection(figure),
 			ui.El("div.choices", ui.El("h3", "Live calculator"), ui.El("p.cap", ui.When(frameURL != "", ui.Anchor(frameURL, "Preview in a new tab")))),
-			snippet("share-frame", "Web component", "Readers can enter their own values. It adapts its height, and loads the simulator (10 MB).", frame, 3),
+			snippet("share-frame", "Web component", "Readers can enter their own values. It adapts its height, and loads the simulator (11 MB).", frame, 3),
 			ui.El("p.small#share-said", ui.Attrs{"role", "status"}, d.status),
 		}
 	})
@@ -148,7 +148,7 @@ func figureSection(result store.Result[view.Card]) ui.Node {
 		ui.When(len(c.Files) > 1, ui.El("p.small#share-varies", "Readers can switch between Today and Try.")),
 		snippet("share-markdown", "Markdown", "For a README. Save each picture below beside the Markdown file.", ui.If(!result.Stale, c.Markdown), 2),
 		downloads(c.Files),
-		snippet("share-card", "HTML or MDX", "It needs no other files. The simulator (10 MB) loads only when a reader asks for it.", ui.If(!result.Stale, c.HTML), 3))
+		snippet("share-card", "HTML or MDX", "It needs no other files. The simulator (11 MB) loads only when a reader asks for it.", ui.If(!result.Stale, c.HTML), 3))
 
 }
 
