@@ -46,7 +46,7 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			continue
 		}
 		if fix := v.best(o); fix != nil {
-			fix = v.withLargestLimit(fix, o)
+			fix = v.withLongestTime(v.withLargestLimit(fix, o), o)
 			fix.Caveat = o.caveat
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			all = append(all, *fix)
