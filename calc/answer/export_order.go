@@ -38,7 +38,7 @@ func newExportOrder(repairs bool) exportOrder {
 
 // add notes the change of a topic that exists, with its exported text.
 func (o *exportOrder) add(t *TopicChange, text string) {
-	part := exportPart{topic: t.Name, text: text, loses: t.effectOf(t.After, effect.SetIn).Loss == effect.Retained}
+	part := exportPart{topic: t.Name, text: text, change: new(*t), loses: t.effectOf(t.After, effect.SetIn).Loss == effect.Retained}
 	if t.Name != core.MetadataTopicName { // it stays first, because it must outlast the records of every tiered topic
 		part.configs = t.settings()
 	}

@@ -20,12 +20,12 @@ func TestGuardsARetentionReturnsOnlyAfterTheLoadHasExpired(t *testing.T) {
 		named = disks + "partitions=12 orders:throughput=4MB/s orders:retention=7d clicks:throughput=6MB/s clicks:retention=2d" // 30 % and 13 %
 	)
 	for _, c := range []struct{ today, change, says, neverSays string }{
-		{usage, "throughput=3x for=4d retention=4d", "no earlier than 8 days after the load starts", "as soon as it runs"},
-		{usage + " growth=2%/month", "throughput=3x for=4d retention=3d in=10months", "no earlier than 7 days after the load starts", "does not fit"},
-		{named, "clicks:throughput=5x for=1d orders:retention=12h", "no earlier than 3 days", "does not fit"},
-		{named, "orders:throughput=2x orders:for=2d orders:retention=1d fraud:throughput=2MB/s fraud:retention=21d", "does not fit after the load either", "no earlier"},
-		{disks + "disk.used=90% retention=7d", "throughput=2x for=1d retention=3d", "a disk would reach 90 %", "no earlier"},
-		{"brokers=6 replicas=3 throughput=5MB/s retention=7d", "throughput=2x for=1d retention=3d", "First check that the disks have room", "does not fit"},
+		{usage, "throughput=3x for=4d retention=4d", "no earlier than 2 days after the load has ended (6 days after it starts)", "as soon as it runs"},
+		{usage + " growth=2%/month", "throughput=3x for=4d retention=3d in=10months", "after the load has ended", "never fits"},
+		{named, "clicks:throughput=5x for=1d orders:retention=12h", "do not need this cut", "never fits"},
+		{named, "orders:throughput=2x orders:for=2d orders:retention=1d fraud:throughput=2MB/s fraud:retention=21d", "never fits again", "no earlier"},
+		{disks + "disk.used=90% retention=7d", "throughput=2x for=1d retention=3d", "a disk would need 90 %", "no earlier"},
+		{"brokers=6 replicas=3 throughput=5MB/s retention=7d", "throughput=2x for=1d retention=3d", "First check that the disks have room", "never fits"},
 		{usage, "retention=4d", "To restore", "load"},
 		{usage, "throughput=2x for=1d retention=9d", "To restore", "old retention"},
 	} {

@@ -46,7 +46,11 @@ func (l exportLine) command() string {
 
 // writeScript writes the export of some topics, and then the command for their moves.
 func (t *terminal) writeScript(e answer.Exported, line exportLine) error {
-	err := t.writeExport(e.Flat())
+	today, err := reportTime()
+	if err != nil {
+		return err
+	}
+	err = t.writeExport(e.On(today).Flat())
 	title := "Before you run anything, export the moves and the order of all steps:"
 	switch m := e.Moves; {
 	case m == nil:

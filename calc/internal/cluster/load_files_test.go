@@ -16,7 +16,7 @@ const unchanging = `
 	realCluster.brokers realCluster.racks realCluster.topics realCluster.recounted realCluster.sizes realCluster.obstacles realCluster.lagging
 	reassignment.Reassignment.Kept reassignment.removed reassignment.positions reassignment.factors reassignment.today
 	Topics[].Skew.Weights Topics[].Skew.Keys Topics[].Place.keys Topics[].origins Topics[].unknown
-	Topics[].stored Topics[].classes Topics[].loads Topics[].beforeDeletion`
+	Topics[].stored Topics[].classes Topics[].loads Topics[].beforeDeletion Topics[].cut.short Topics[].cut.old`
 
 // listsOf calls visit for each slice and map in a value, and then descends into its first element. It follows only the pointer to the description.
 func listsOf(path string, v reflect.Value, visit func(path string, list reflect.Value)) {

@@ -58,13 +58,20 @@ func Named(name string) Field {
 		key = planfile.DurationKey
 	case cluster.InKey:
 		key = planfile.StartKey
+	case cluster.RestoreKey:
+		key = planfile.RestoreKey
 	}
 	meanings := notation.FieldsOf(key)
 	i := slices.IndexFunc(meanings, func(f notation.Field) bool { return f.Use >= names.IfReadable })
-	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key) && key != planfile.DurationKey && key != planfile.StartKey) {
+	if i >= 0 && (key == names.Throughput || !scenario.IsStorageKey(key) && !isTime(key)) {
 		key = meanings[i].Key
 	}
 	return Field{Name: name, Topic: topic, Key: key}
+}
+
+// isTime reports whether a key of a plan says when a part of a change starts or ends.
+func isTime(key string) bool {
+	return key == planfile.DurationKey || key == planfile.StartKey || key == planfile.RestoreKey
 }
 
 // Form is the inputs of a card.
@@ -119,7 +126,7 @@ func (form Form) validNames(wrong Field) string {
 //text:no
 var usualNames = map[string]string{
 	throughput: names.Throughput, "retention.ms": "retention", "replication.factor": "replicas", MetadataRetention: core.MetadataTopicName + ":retention",
-	planfile.DurationKey: cluster.ForKey, planfile.StartKey: cluster.InKey,
+	planfile.DurationKey: cluster.ForKey, planfile.StartKey: cluster.InKey, planfile.RestoreKey: cluster.RestoreKey,
 }
 
 // Offered returns the inputs that have been entered: those of new topics, of the cluster, and of the other topics.
@@ -160,7 +167,7 @@ func (form Form) valueOf(f Field) string {
 	d, row := form.Plan, rowFor(form.Plan, f)
 	if f.Key == planfile.DurationKey && row >= 0 { // a row never inherits it
 		return d.Topics[row].Settings.Get(f.Key)
-	} else if (f.Key == planfile.DurationKey || f.Key == planfile.StartKey) && f.Topic == "" {
+	} else if isTime(f.Key) && f.Topic == "" {
 		return d.Cluster.Get(f.Key)
 	}
 	isInput := scenario.IsStorageKey(f.Key) && f.Key != scenario.TodayKey && f.Key != "topic.name" && !slices.Contains(form.Unused, f.Key)

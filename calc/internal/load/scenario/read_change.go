@@ -17,6 +17,10 @@ func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 		starts, problem := readStart(p)
 		return starts.text(), problem
 	}
+	if isRestore(p) {
+		restore, problem := readRestore(p)
+		return restore.text(), problem
+	}
 	var in Input
 	settings, _ := cutFactors([]core.Pair{p})
 	in.rejectIncrements(settings)

@@ -25,6 +25,8 @@ type Today struct {
 	Overrides link.Pairs // with partitions and replication.factor
 	Complete  bool       // the running cluster has listed all overrides, so the topic has no other
 	Brokers   link.Pairs // under the brokers' keys
+	// HasInherited reports that Overrides are from kafka-topics.sh, which also lists the values that are set on the brokers.
+	HasInherited bool
 }
 
 // Input returns the values that are known to apply. The brokers' defaults are among them only if no unknown override can hide them.
@@ -66,6 +68,7 @@ func (s *Scenario) Today(topic string) Today {
 func TodayIn(inv *inventory.Inventory) func(topic string) Today {
 	formats, topics := map[string]kafkaconf.Format{}, map[string]*inventory.Topic{}
 	var listed map[string]map[string]string
+	var isExact map[string]bool
 	var scanned *estimate.Cluster
 	described := map[string]kafkaconf.Topic{} // by kafka-topics.sh
 	index := sync.OnceFunc(func() {
@@ -82,7 +85,7 @@ func TodayIn(inv *inventory.Inventory) func(topic string) Today {
 		for i := range inv.Topics {
 			topics[inv.Topics[i].Name] = &inv.Topics[i]
 		}
-		listed = listedOverrides(inv)
+		listed, isExact = listedOverrides(inv)
 	})
 	return func(name string) Today {
 		index()
@@ -103,6 +106,8 @@ func TodayIn(inv *inventory.Inventory) func(topic string) Today {
 				today.Add(key, overrides[key])
 			}
 		}
+		_, isDescribed := described[name]
+		today.HasInherited = isDescribed && !isExact[name]
 		if t := described[name]; t.Partitions != nil && t.Replication != nil {
 			today.setCount("partitions", *t.Partitions)
 			today.setCount("replication.factor", *t.Replication)
@@ -164,13 +169,14 @@ func (s *Scenario) RunningInventory(c *estimate.Cluster) *inventory.Inventory {
 }
 
 // listedOverrides returns the overrides of each topic for which a scan or one of Kafka's tools has listed them all.
-func listedOverrides(inv *inventory.Inventory) map[string]map[string]string {
-	all := map[string]map[string]string{}
+// isExact has those whose list has no inherited values. Such a list outranks any other.
+func listedOverrides(inv *inventory.Inventory) (all map[string]map[string]string, isExact map[string]bool) {
+	all, isExact = map[string]map[string]string{}, map[string]bool{}
 	for _, f := range inv.Files {
 		if c := cluster.Observed(inv); c != nil && f.Format == snapshot.Format {
 			for _, t := range c.Topics {
 				if t.Config != nil && len(t.UnknownConfig) == 0 {
-					all[t.Name] = t.Config
+					all[t.Name], isExact[t.Name] = t.Config, true
 				}
 			}
 		}
@@ -179,10 +185,11 @@ func listedOverrides(inv *inventory.Inventory) map[string]map[string]string {
 		}
 		for _, t := range f.Document.Config.Read.Topics {
 			rejected := slices.ContainsFunc(inv.Problems, func(p inventory.Problem) bool { return p.Topic == t.Name && p.File == f.Name })
-			if rejected || !listsAllOverrides(f.Format, &t) {
+			exact := f.Format != kafkaconf.FormatTopics
+			if rejected || !listsAllOverrides(f.Format, &t) || isExact[t.Name] && !exact {
 				continue
 			}
-			all[t.Name] = map[string]string{}
+			all[t.Name], isExact[t.Name] = map[string]string{}, exact
 			for key, value := range t.Config {
 				if value.Origin() != kafkaconf.OriginInherited {
 					all[t.Name][key] = value.String()
@@ -190,7 +197,7 @@ func listedOverrides(inv *inventory.Inventory) map[string]map[string]string {
 			}
 		}
 	}
-	return all
+	return all, isExact
 }
 
 func listsAllOverrides(format kafkaconf.Format, t *kafkaconf.Topic) bool {

@@ -18,6 +18,7 @@ type Setting struct {
 	Key, Before, After string // Before is "" if it is unknown
 	Overridden         bool   // Before is the topic's own value
 	Inherited          bool   // the topic is known to have no value of its own
+	MayInherit         bool   // the input cannot tell whether it is that, or the brokers' default
 	Remove             bool   // the override is removed
 }
 
@@ -170,6 +171,24 @@ func ExportUndo(topic string, settings []Setting, undoDeletes bool) (title, comm
 	}
 	command = "kafka-configs.sh" + exportedServer + " --describe --entity-type topics --entity-name " + quote.Shell(topic) //text:no
 	return "To be able to undo the change, first save the output of this command:", command
+}
+
+// InheritTitle introduces [ExportInherit].
+const InheritTitle = "If the topic had inherited its old value from the brokers, run this instead:"
+
+// ExportInherit returns the other command that may undo an [Export]. It is "" if the input shows which one does.
+func ExportInherit(topic string, settings []Setting) string {
+	if !CanUndo(settings) || !slices.ContainsFunc(settings, func(s Setting) bool { return s.MayInherit }) {
+		return ""
+	}
+	settings = slices.Clone(settings)
+	for i, s := range settings {
+		settings[i].Overridden = s.Overridden && !s.MayInherit
+	}
+	if back := undo(settings); back != nil {
+		return strings.Join(exported(cmp.Or(topic, PlaceholderTopic), back), " ")
+	}
+	return ""
 }
 
 // CreateKeepsExisting is the condition of [ExportCreate].

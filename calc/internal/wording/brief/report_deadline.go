@@ -55,6 +55,8 @@ func (r *report) when(first Prospect) Part {
 			return w.Say("before the load starts in %s", Later(starts))
 		}
 		return w.Say("before the load starts")
+	case hasRemedy && load < 0 && at > 0 && r.dayAfter(at) != "":
+		return w.Say("%s, if the rest of the change is made today", r.by(at, date))
 	case hasRemedy && load < 0:
 		return w.Say("before the rest of the change")
 	case at > 0:

@@ -1,0 +1,253 @@
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
+	"github.com/partsize/partsize/cmd/internal/testsize"
+)
+
+// drawnSale is a load with a shorter retention. Times are in days, and levels in percent.
+type drawnSale struct{ used, kept, short, lasts, factor, starts int }
+
+// drawSale returns one that fits only with its cut, and not if that ends with the load.
+func drawSale(r *rand.Rand) drawnSale {
+	for {
+		kept := oneOfThese(r, 5, 7, 10)
+		s := drawnSale{45 + r.IntN(18), kept, 1 + r.IntN(kept-2), 2 + r.IntN(5), 2 + r.IntN(2), oneOfThese(r, 0, 20, 100)}
+		if s.peak(s.lasts+s.short) <= 76 && s.peak(s.lasts) >= 84 {
+			return s
+		}
+	}
+}
+
+// peak sums the days that no retention has deleted yet. The restore counts from the start of the load.
+func (s drawnSale) peak(restore int) (highest float64) {
+	for day := range s.lasts + s.kept + 1 {
+		oldest := max(day-s.kept, min(day, restore)-s.short)
+		days := day - oldest + (s.factor-1)*max(min(day, s.lasts)-max(oldest, 0), 0)
+		highest = max(highest, float64(s.used*days)/float64(s.kept))
+	}
+	return highest
+}
+
+func (s drawnSale) load() string {
+	return fmt.Sprintf("brokers=6 disk=4TB replicas=3 disk.used=%d%% retention=%dd today=steady-state --with throughput=%dx for=%dd in=%dd",
+		s.used, s.kept, s.factor, s.lasts, s.starts)
+}
+
+func TestGuardsARestoreIsNeverTooEarlyNorLaterThanItMust(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(211, 1))
+	for range testsize.Pick(3, 12) {
+		s := drawSale(r)
+		cut := fmt.Sprintf("compare %s retention=%dd", s.load(), s.short)
+		b := briefOfLine(t, cut+" restore=auto")
+		require.True(t, b.Restore.IsKnown, cut)
+		after := int(b.Restore.At/units.Day) - s.starts
+		assert.EqualValues(t, s.starts, b.Cut.At/units.Day, cut)
+		assert.LessOrEqual(t, s.peak(after), 80.5, cut)
+		assert.Greater(t, s.peak(after-1), 78.0, cut)
+		assert.InDelta(t, s.peak(after), float64(b.Transition.Highest)/4e10, 2, cut)
+		assert.InDelta(t, s.used, float64(*b.Transition.Settled)/4e10, 2, cut)
+		assert.Equal(t, answer.StatusUnknown, b.Status, "other topics may ignore the cut: %s", cut)
+
+		safe := fmt.Sprintf(`no earlier than %d days? after the load has ended \(%d days after`, after-s.lasts, after)
+		assert.Regexp(t, safe, wordsOfScreen(t, cut+" restore=auto"))
+		assert.Regexp(t, safe, wordsOfScreen(t, cut), "a cut that stays names the same day")
+
+		early := briefOfLine(t, fmt.Sprintf("%s restore=%dd", cut, s.lasts))
+		assert.Contains(t, []string{answer.StatusTight, answer.StatusFails}, early.Status, cut)
+		assert.Equal(t, []string{fmt.Sprintf("restore=%dd", after)}, early.Fixes[0].Settings, cut)
+
+		steps := fmt.Sprintf("steps=%dd retention.ms=%dd; %dd retention.ms=%dd", s.starts, s.short, s.starts+s.lasts, s.kept)
+		_, screen, _ := runIn(t, append(strings.Fields("compare "+s.load()), steps)...)
+		assert.Regexp(t, safe, strings.Join(strings.Fields(screen), " "), steps)
+
+		fixes := briefOfLine(t, "compare "+s.load()).Fixes
+		i := slices.IndexFunc(fixes, func(f answer.Fix) bool { return strings.HasPrefix(f.Settings[0], "retention") })
+		require.GreaterOrEqual(t, i, 0, s.load())
+		assert.Contains(t, fixes[i].Settings, "restore=auto", s.load())
+	}
+}
+
+func TestTheOutcomesOfARestore(t *testing.T) {
+	t.Parallel()
+	const today = "compare brokers=6 disk=2TB replicas=3 retention=7d today=steady-state "
+	for _, c := range []struct{ line, says string }{
+		{today + "disk.used=45% --with throughput=1.5x for=2d retention=3d restore=auto", "do not need this cut"},
+		{today + "disk.used=93% --with retention=5d restore=auto", `never fits again: a disk would need 93 %.* Fix disk=`},
+		{today + "disk.used=90% --with retention=3d restore=auto replicas=2", "once the reassignment has ended"},
+		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=9d", "Restore 9 days after the cut, and no earlier than 2 days after the load"},
+		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=140h", `\(5 days 20 hours after the cut\)\. Restored`},
+		{today + "--service msk disk.used=55% disk.max=10TB --with throughput=6x for=4d retention=1d restore=auto", `\(5 days after the cut`},
+		{today + "--service msk disk.used=55% disk.max=10TB --with throughput=6x for=4d retention=1d restore=4d", "makes autoscaling enlarge the disks"},
+		{"compare brokers=6 disk=2TB replicas=3 retention=forever throughput=2MB/s partitions=24 --with retention=3d restore=auto", "never fits again"},
+		{"compare brokers=6 replicas=3 throughput=5MB/s retention=7d --with throughput=2x for=1d retention=3d restore=auto", `\(4 days after the cut\)\. First check`},
+		{"compare brokers=1 disk=120MB throughput=300kB/s retention=4min segment.bytes=1MiB log.retention.check.interval.ms=1s file.delete.delay.ms=1s " +
+			"--with throughput=2x for=3min retention=2min restore=auto", "1 minute after the load has ended"},
+	} {
+		assert.Regexp(t, c.says, wordsOfScreen(t, c.line), c.line)
+	}
+}
+
+func TestGuardsTonightsCutIsMildAndOnlyForADiskInDanger(t *testing.T) {
+	t.Parallel()
+	const today = "size brokers=3 disk=1TB replicas=3 retention=7d "
+	for _, c := range []struct{ line, fix string }{
+		{today + "disk.used=93%", "retention.ms=6d"},
+		{today + "disk.used=82%", ""},
+		{today + "disk.used=70% disk.growth=3GB/day", ""},
+		{today + "disk.used=92%,50%,50% replicas=1", ""}, // balancing is enough
+		{"size brokers=3 disk=1TB replicas=3 disk.used=93%", ""},
+	} {
+		var deleting []string
+		for _, fix := range briefOfLine(t, c.line).Fixes {
+			if fix.DeletesRecords {
+				deleting = append(deleting, fix.Settings...)
+			}
+		}
+		assert.Equal(t, c.fix, strings.Join(deleting, " "), c.line)
+	}
+	assert.NotRegexp(t, `disk=\d\d|brokers=\d\d`, wordsOfScreen(t, today+"disk.used=99% disk.growth=20GB/day"))
+}
+
+func TestGuardsARetentionFixDeletesNoMoreThanTheSolvedRetention(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(211, 2))
+	for range testsize.Pick(2, 8) {
+		disk, used := oneOfThese(r, 100, 500, 2000), 55+r.IntN(20)
+		line := fmt.Sprintf("compare brokers=3 disk=%dGB replicas=3 retention=%dd disk.used=%d%% today=steady-state --with disk=%dGB",
+			disk, oneOfThese(r, 3, 7, 14), used, disk*used/(90+r.IntN(9)))
+		fixes := briefOfLine(t, line).Fixes
+		i := slices.IndexFunc(fixes, func(f answer.Fix) bool { return strings.HasPrefix(f.Settings[0], "retention.ms=") })
+		require.GreaterOrEqual(t, i, 0, line)
+		kept, err := units.ParseMillis(strings.TrimPrefix(fixes[i].Settings[0], "retention.ms="))
+		require.NoError(t, err)
+		assert.NotEqual(t, answer.StatusTight, briefOfLine(t, line+" retention="+kept.Text()).Status, line)
+		assert.Equal(t, answer.StatusTight, briefOfLine(t, line+" retention="+(kept+kept/50+units.Hour).Text()).Status, "%s has %s", line, kept)
+	}
+}
+
+// fakeConfigs stands for kafka-configs.sh. Each topic is a file with its override of retention.ms, and the brokers' default is 7 days.
+const fakeConfigs = `#!/bin/sh
+while [ $# -gt 0 ]; do
+  case $1 in --entity-name) topic=$2 ;; --add-config) add=$2 ;; --delete-config) delete=$2 ;; --describe) describe=1 ;; esac
+  shift
+done
+[ -f "$topic" ] || exit 1
+if [ -n "$describe" ]; then
+  echo "  delete.retention.ms=86400000 sensitive=false synonyms={}"
+  echo "  $(grep retention "$topic" || echo retention.ms=604800000) sensitive=false synonyms={}"
+elif [ -n "$delete" ]; then : > "$topic"
+else case $add in retention*) echo "$add" > "$topic" ;; *) echo "$add" >> others ;; esac
+fi
+`
+
+func TestExportOfACutNeverRunsTheWrongStep(t *testing.T) {
+	t.Parallel()
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("SKIPPED: the script needs sh")
+	}
+	dir := t.TempDir()
+	write := func(name, text string) { require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o700)) }
+	read := func(names ...string) (all []string) {
+		for _, name := range names {
+			text, _ := os.ReadFile(filepath.Join(dir, name))
+			all = append(all, strings.TrimSpace(string(text)))
+		}
+		return all
+	}
+	const week, cut, month = "retention.ms=604800000", "retention.ms=259200000", "retention.ms=2592000000"
+	write("kafka-configs.sh", fakeConfigs)
+	write("configs.txt", "Dynamic configs for topic clicks are:\n"+
+		"Dynamic configs for topic orders are:\n  "+week+" sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:"+week+"}\n")
+	exit, script, warnings := runIn(t, strings.Fields("export "+filepath.Join(dir, "configs.txt")+" brokers=6 disk=4TB replicas=3 partitions=24 throughput=3MB/s "+
+		"log.retention.hours=168 --with throughput=3x for=4d in=30d clicks:retention=3d orders:retention=3d orders:segment.bytes=100MB restore=auto")...)
+	require.Zero(t, exit, warnings)
+	assert.Regexp(t, `# Cut on \d{4}-\d\d-\d\d\. Restore on \d{4}`, script)
+	assert.NotContains(t, script, "inherited", "the input shows which topic has an override")
+	assert.NotContains(t, warnings, week, "no other command restores it")
+	write("sale.sh", script)
+	run := func(arguments ...string) (output string, succeeds bool) {
+		command := exec.Command("sh", append([]string{"sale.sh"}, arguments...)...)
+		command.Dir, command.Env = dir, []string{"PATH=" + dir + string(os.PathListSeparator) + os.Getenv("PATH"), "BOOTSTRAP_SERVER=unused"}
+		out, err := command.CombinedOutput()
+		return string(out), err == nil
+	}
+	expect := func(argument string, succeeds bool, clicks, orders string) (output string) {
+		t.Helper()
+		output, ok := run(strings.Fields(argument)...)
+		assert.Equal(t, succeeds, ok, "%s: %s", argument, output)
+		assert.Equal(t, []string{clicks, orders}, read("clicks", "orders"), argument)
+		return output
+	}
+	write("clicks", "")
+	write("orders", week)
+	expect("", false, "", week)
+	expect("restore", false, "", week)
+	expect("now", true, "", week)
+	expect("cut", true, cut, cut)
+	expect("restore", true, "", week)
+	assert.Equal(t, []string{"segment.bytes=100000000"}, read("others"))
+
+	expect("cut", true, cut, cut)
+	write("clicks", month)
+	assert.Contains(t, expect("restore", false, month, week), "clicks was left alone")
+	assert.Contains(t, expect("cut", false, month, cut), "clicks was left alone", "the restore would not return to 30 days")
+	require.NoError(t, os.Remove(filepath.Join(dir, "clicks")))
+	expect("restore", false, "", week)
+}
+
+func TestExportOfARestoreSaysWhatTheInputCannotTell(t *testing.T) {
+	t.Parallel()
+	listing := filepath.Join(t.TempDir(), "topics.txt")
+	require.NoError(t, os.WriteFile(listing, []byte("Topic: clicks\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=864000000\n"+
+		"\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"), 0o600))
+	_, script, _ := runIn(t, "export", listing, "--with", "clicks:retention=3d", "restore=2d")
+	assert.Regexp(t, `(?m)^  # kafka-configs.sh .* --delete-config retention.ms$`, script)
+	assert.Contains(t, script, "--add-config retention.ms=864000000")
+	_, _, warnings := runIn(t, "export", listing, "--with", "clicks:retention=3d")
+	assert.Contains(t, warnings, "--delete-config retention.ms")
+
+	exit, script, problem := runIn(t, "export", listing, "--with", "clicks:retention=10d", "restore=2d")
+	assert.Equal(t, 2, exit)
+	assert.Empty(t, script)
+	assert.Contains(t, problem, "keep the earlier script")
+}
+
+func TestTheTimesOfAChangeAreReadOrRefused(t *testing.T) {
+	t.Setenv("SOURCE_DATE_EPOCH", "1798761600") // 2027-01-01
+	const today = "compare brokers=6 disk=4TB disk.used=55% retention=7d replicas=3 today=steady-state --with "
+	const sale = today + "throughput=3x for=4d retention=3d restore=auto "
+	assert.Equal(t, 329*units.Day, briefOfLine(t, sale+"in=2027-11-26").Cut.At)
+	_, report, _ := runIn(t, strings.Fields(sale+"in=2027-11-26 --format md")...)
+	assert.Equal(t, 2, strings.Count(report, "Cut on 2027-11-26. Restore on 2027-12-02"), "the report and its script: %s", report)
+	assert.Contains(t, report, "throughput.in=329d")
+	for line, says := range map[string]string{
+		sale + "in=2026-11-26":                   "not a date within the next 10 years",
+		sale + "in=2027-02-30":                   "not a date within the next 10 years",
+		sale + "restore=soon":                    "use auto",
+		today + "retention=14d retention.for=3d": "restore=3d",
+		today + "retention=9d restore=3d":        "only ends a shorter retention",
+	} {
+		exit, _, problem := runIn(t, strings.Fields(line)...)
+		assert.Equal(t, 2, exit, line)
+		assert.Contains(t, problem, says, line)
+	}
+	assert.Contains(t, wordsOfScreen(t, today+"retention.for=3d"), "older than 3 days", "alone, it is a name for the retention")
+	stored := answer.Load(answer.Input{InBlock: true, Settings: answer.InputOf("brokers=3", "disk=1TB", "disk.used=50%", "retention=7d").Settings})
+	_, err := answer.Ask(t.Context(), stored, answer.Compare{With: stored.With(nil, answer.InputOf("throughput=2x", "for=1d", "in=2027-11-26").Settings...)})
+	assert.ErrorContains(t, err, "another answer every day")
+}
