@@ -18,6 +18,7 @@ var places = map[string]string{
 	"--format":            "the JSON under Export",
 	"disk":                "the disk size",
 	view.StartSetting:     "“" + view.StartLabel + "”",
+	view.RestoreSetting:   "“" + view.RestoreLabel + "”",
 	"topic.produce":       "the write throughput",
 	"TOPIC:topic.produce": "the throughput in the table of topics",
 	"TOPIC:topic.keys":    "the number of keys in the table of topics",

@@ -178,7 +178,7 @@ func (j *job) factorProblem(row int, key string) string {
 func (j *job) durationProblem(row int, text string) string {
 	switch change := view.ChangeOf(j.Plan); {
 	case change == nil || !change.TriesRate(row):
-		return "Enter a throughput under Try, or clear this field. Other changes never end."
+		return "Enter a throughput under Try, or clear this field. A shorter retention ends with “Restore after”."
 	case j.Plan.Question == "throughput":
 		return "Clear this field, or select “Does it fit?”. If the load is too high, a fix there has the highest that fits."
 	}
@@ -193,6 +193,19 @@ func (j *job) startProblem(text string) string {
 		}
 	}
 	return "Enter how long the load lasts, or clear this field. Other changes start today."
+}
+
+// restoreProblem returns the page's text for a problem of the time after which a shorter retention ends.
+func (j *job) restoreProblem(text string) string {
+	if change := view.ChangeOf(j.Plan); change != nil {
+		switch _, isCut := change.FirstCut(); {
+		case j.Plan.Question != view.Fit && j.Plan.Question != "disk" && j.Plan.Question != "brokers":
+			return "Clear this field, or select “Does it fit?”."
+		case isCut:
+			return view.WithoutKey(text, view.RestoreSetting)
+		}
+	}
+	return "Enter a shorter retention under Try, or clear this field."
 }
 
 // fixInWords names one setting of a fix in the words of the form, or returns "".
@@ -223,6 +236,11 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "retention.ms" && err == nil && time > 0:
 		figure = spelledOut(time)
 		label = fmt.Sprintf("Keep %s for %s", name, figure)
+	case key == view.RestoreSetting && err == nil:
+		figure = spelledOut(time)
+		label = fmt.Sprintf("Restore after %s", figure)
+	case key == view.RestoreSetting:
+		label = "Restore it after the load"
 	case key == view.DurationSetting && err == nil && topic == "":
 		figure = spelledOut(time)
 		label = fmt.Sprintf("End the load after %s", figure)

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
@@ -39,6 +40,7 @@ var smallerUnits = map[string]struct {
 // readLike names the setting whose units another key has.
 var readLike = map[string]string{
 	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", "cluster.produce": PerTopic, view.DurationKey: "horizon", view.StartKey: "horizon",
+	view.RestoreKey: "horizon",
 }
 
 // From these numbers on, a value is in Kafka's own unit: milliseconds or bytes.
@@ -81,8 +83,11 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 func (s *Store) EndTyping() { s.typing = typing{} }
 
 // Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". A size that stands for a
-// growth gets the period of that unit. Any other text stays as it is.
+// growth gets the period of that unit. Any other text stays as it is, except for the date of a load.
 func Completed(key, text, unit string) string {
+	if key == view.StartKey {
+		text = inDays(text, time.Now())
+	}
 	key, kind := quantityOf(key)
 	if percentage := strings.TrimSpace(text) + "%"; key == view.FactorKey && view.IsFactor(percentage) { // it has a sign
 		return percentage
@@ -120,6 +125,17 @@ func Completed(key, text, unit string) string {
 		return text
 	}
 	return strings.TrimSuffix(strings.TrimSpace(text), ".") + unit
+}
+
+// inDays returns a date that has not passed as the number of days until then, so that a link keeps its meaning. Any other text stays as it is.
+func inDays(text string, now time.Time) string {
+	date, err := time.Parse(time.DateOnly, strings.TrimSpace(text))
+	year, month, day := now.Date()
+	today := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
+	if err != nil || date.Before(today) {
+		return text
+	}
+	return strconv.Itoa(int(date.Sub(today).Hours()/24)) + "d" //text:no
 }
 
 // withPeriod completes a growth of the disks that is only a size. unit is as in [Completed].

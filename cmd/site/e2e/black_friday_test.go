@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -40,4 +41,46 @@ func TestBlackFridayFromADashboard(t *testing.T) {
 		p.click(fix)
 		p.waitText("#sentence .title", "full after 302 days")
 	}
+}
+
+func TestBlackFridayWithACutThatEnds(t *testing.T) {
+	detail(t)
+	p := startChange(t)
+	p.run(recordExports)
+	p.typeAll("today.disk.used=55% today.retention.ms=7d today.replication.factor=3 throughput.factor=3x throughput.for=4")
+	date := func(days int) string {
+		return eval[string](p, fmt.Sprintf(`new Date(new Date().setDate(new Date().getDate() + %d)).toLocaleDateString("sv")`, days))
+	}
+	p.typeAll("throughput.in=" + date(45))
+	p.waitText("main", "starts in 45")
+	assert.Zero(t, p.count(field("retention.restore")))
+	p.typeAll("retention.ms=3d")
+	p.waitText("main", "can return no earlier than 2 days after the load has ended")
+	p.typeAll("retention.restore=4")
+	p.waitText("#sentence .title", "full after")
+	p.typeAll("retention.restore=auto")
+	p.waitText("main", "Restored when the load ends, a disk would need 102 %")
+	p.waitText(curve, "restore")
+	if os.Getenv("PARTSIZE_SHOTS") != "" {
+		p.saveScreenshots("cut-that-ends")
+	}
+
+	dates := fmt.Sprintf("Cut on %s. Restore on %s", date(45), date(51))
+	p.click("#export")
+	report := p.export("#export-copy-report")
+	assert.Equal(t, 2, strings.Count(report, dates), "the report and its script: %s", report)
+	assert.Regexp(t, `(?s)\ncut\).*retention.ms=259200000.*\nrestore\).*retention.ms=604800000`, report)
+
+	p.click("#share")
+	p.wait(`$("#share-link")?.value`)
+	linked := newTab(t).load(p.value("#share-link"))
+	linked.waitValue(field("retention.restore"), "auto")
+	linked.waitValue(field("throughput.in"), "45d")
+}
+
+func TestAFullDiskGetsAFixForTonight(t *testing.T) {
+	detail(t)
+	p := startChange(t)
+	p.typeAll("today.disk.used=93% today.disk.growth=80GB/day today.retention.ms=7d")
+	p.waitText(`#fixes [data-key="retention.ms"]`, "for the next 7 days only")
 }

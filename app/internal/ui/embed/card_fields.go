@@ -122,7 +122,7 @@ func TopicOf(f view.CardField) string {
 // labelAmong says whether a field is a change. It names its topic, unless several fields are all about that topic.
 func labelAmong(f view.CardField, all []view.CardField) string {
 	label := Label(f)
-	if f.IsChange && f.Key != view.DurationKey && f.Key != view.StartKey { // its label says so
+	if f.IsChange && f.Key != view.DurationKey && f.Key != view.StartKey && f.Key != view.RestoreKey { // its label says so
 		label = fmt.Sprintf("%s after the change", label)
 	}
 	isOther := func(other view.CardField) bool { return TopicOf(other) != TopicOf(f) }
@@ -148,7 +148,7 @@ func (c *Card) sentEdits() view.Pairs {
 var chosenLabels = map[string]string{
 	store.PerTopic: "Write throughput", "disk": "Disk size", view.UsedKey: "Fullest disk usage", view.MetadataRetention: "Metadata retention",
 	link.MaxUsage: "Usage limit", link.Racks: "Racks", "volumes": "Disks per broker", view.DiskGrowth: "Disk growth",
-	view.DurationKey: "Duration of the changed load", view.StartKey: view.StartLabel,
+	view.DurationKey: "Duration of the changed load", view.StartKey: view.StartLabel, view.RestoreKey: view.RestoreLabel,
 }
 
 // Label returns the name of a field's setting in words.

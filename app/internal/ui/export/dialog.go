@@ -37,6 +37,9 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	}
 	r := p.WithScannedLog(c.request)
 	r.Item = m.format
+	if p.ShowsPlan() { // a script may have dates
+		r.Options = r.Options.With(view.ReportDay, reportDay().Value)
+	}
 	result := store.Use(p.Store, c.config, r)
 	out := cmp.Or(result.Data, &view.Export{})
 	m.text, m.undo = ui.If(!result.Stale && c.blocked == "", out.Text), out.Undo
