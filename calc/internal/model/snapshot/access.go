@@ -8,6 +8,8 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/partsize/partsize/calc/units"
+
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -19,6 +21,16 @@ func (s *Snapshot) Sort() {
 	for _, t := range s.Topics {
 		sort.SliceStable(t.Partitions, func(i, k int) bool { return t.Partitions[i].ID < t.Partitions[k].ID })
 	}
+}
+
+// Zone returns the offset from UTC of the first listing that has a time zone, or else 0.
+func (s *Snapshot) Zone() units.Millis {
+	for i := range s.Brokers {
+		if minutes := s.Brokers[i].UTCOffset; minutes != nil {
+			return units.Millis(*minutes) * units.Minute
+		}
+	}
+	return 0
 }
 
 // Broker returns the broker with the given ID, or nil.

@@ -66,20 +66,6 @@ func (h History) usualAmount() int64 {
 	return intmath.Median([]int64{h.around(2 * h.period()), h.around(4 * h.period()), h.around(6 * h.period())})
 }
 
-// withWholeDay extends a history that begins with yesterday's run of a batch, and is a little shorter than a day. Otherwise the rules
-// for a young log would take today's run for the usual throughput.
-func (h History) withWholeDay() History {
-	if h.Listed || h.Span >= day || h.Kept < day || !IsSurge(h.Live, h.Since(h.Span)) {
-		return h
-	}
-	if h.around(day) <= times(h.usualAmount(), burstLevel) {
-		return h
-	}
-	span, since := h.Span, h.Since
-	h.Span, h.Since = day, func(age units.Millis) int64 { return since(min(age, span)) }
-	return h
-}
-
 // sustain sets the least throughput of some sides for a period.
 func (s *Shape) sustain(rate int64, period units.Millis, sides ...Side) {
 	for _, side := range sides {

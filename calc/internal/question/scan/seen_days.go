@@ -31,5 +31,5 @@ func (m *model) seenDays() brief.Part {
 	if largest == nil || short <= all/minorShare {
 		return nil
 	}
-	return brief.SeenDays{Until: m.TakenAt, Span: largest.rate.Span}
+	return brief.SeenDays{Until: m.TakenAt, Zone: m.Zone(), Span: largest.rate.Span}
 }
