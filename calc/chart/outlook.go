@@ -14,6 +14,7 @@ type Outlook struct {
 	// Usage and Without are the maximum in each interval of Span, after Start. Without is the usage without a change, or nil.
 	Usage, Without []units.Bytes
 	Start          units.Bytes
+	StartName      string       // for the readout; "" is "Today"
 	Span, End      units.Millis // End is that of the axis
 	LoadAt         units.Millis // the start of a load on a later day, or 0
 	Size           units.Bytes  // 0 if unknown

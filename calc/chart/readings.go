@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -61,7 +62,7 @@ func readingStep(end units.Millis) units.Millis {
 func (p *outlookPlot) readingTime(at, step units.Millis) string {
 	switch {
 	case at == 0:
-		return "Today"
+		return cmp.Or(p.StartName, "Today")
 	case p.IsUndated:
 		return ""
 	case step >= axisMonth:

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
@@ -17,6 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
 
@@ -175,7 +177,19 @@ func (t *terminal) exportTopics(plan *answer.Scenario, format export.Format, lin
 	if e.Text == "" && !e.Incomplete {
 		e.Warnings = append(e.Warnings, "No topic is new or changed. Add a table of topics, or TOPIC:key=value changes.")
 	}
-	return t.writeScript(e, line)
+	return t.writeScript(withScanAge(e, plan), line)
+}
+
+// withScanAge adds a warning to the commands that rest on an old scan.
+func withScanAge(e answer.Exported, s *answer.Scenario) answer.Exported {
+	now, err := reportTime()
+	if err != nil {
+		now = time.Now()
+	}
+	if warning := s.OldScan(units.Millis(now.UnixMilli()), nil); warning != "" && e.Text != "" {
+		e.Warnings = append(e.Warnings, warning)
+	}
+	return e
 }
 
 // changeExport is the export of a change of configs.
@@ -282,7 +296,7 @@ func (t *terminal) exportChange(e *changeExport, format export.Format, line expo
 	default:
 		o.Warnings = append(o.Warnings, "No topic or broker setting differs from the baseline. Add key=value changes, or use --from-defaults.")
 	}
-	return t.writeScript(o, line)
+	return t.writeScript(withScanAge(o, e.after), line)
 }
 
 // onlyTopicOf returns the topic that all settings name, or "".

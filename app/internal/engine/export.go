@@ -81,6 +81,9 @@ func (j *job) shownExport(e answer.Exported, err error) view.Export {
 		return view.Export{Warnings: []string{view.Sentence(err.Error())}, Incomplete: true}
 	}
 	v := view.Export{Text: e.Text, Warnings: e.Warnings, Incomplete: e.Incomplete}
+	if warning := j.oldScan(nil); warning != "" && e.Text != "" {
+		v.Warnings = append([]string{warning}, v.Warnings...)
+	}
 	for _, u := range e.Undo {
 		v.Undo = append(v.Undo, view.Undo(u))
 	}

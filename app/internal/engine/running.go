@@ -54,7 +54,7 @@ func (j *job) observed(settings view.Pairs) (context.Context, *answer.Scenario) 
 // scan answers a question about the request's running cluster.
 func (j *job) scan(settings view.Pairs, q answer.Scan) (*answer.Answer, *answer.Invalid) {
 	ctx, scenario := j.observed(settings)
-	q.SkipUnreadable, q.Now = true, units.Millis(j.number(view.RunningNow))
+	q.SkipUnreadable, q.Now = true, j.now()
 	key, answers := scanKey{fmt.Sprint(settings), q}, j.scans.answers
 	if a := answers[key]; a != nil {
 		return a, nil
@@ -92,7 +92,7 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 		if invalid != nil {
 			return nil, invalid
 		}
-		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: units.Millis(j.number(view.RunningNow))}
+		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: j.now()}
 		s.measured, s.order = s, s.stackingOrder()
 		return s, nil
 	}

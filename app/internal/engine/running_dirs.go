@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/partsize/partsize/app/internal/stable"
 	"github.com/partsize/partsize/app/internal/view"
@@ -260,9 +259,7 @@ func afterDeletion(d *answer.ScanLogDir) *answer.ScanLogDir {
 }
 
 // date returns the day, in UTC, that is some time after the snapshot.
-func (s *scanned) date(after units.Millis) string {
-	return time.UnixMilli(int64(*s.TakenAt + after)).UTC().Format("2\u00a0Jan") //text:no
-}
+func (s *scanned) date(after units.Millis) string { return shortDay(*s.TakenAt + after) }
 
 // when returns the forecast for a log directory in a few words.
 func (s *scanned) when(d *answer.ScanLogDir) string {
@@ -282,6 +279,8 @@ func (s *scanned) when(d *answer.ScanLogDir) string {
 		return ""
 	case full.Earliest == nil && full.Latest == nil:
 		return "May fill up"
+	case old && full.Latest != nil && full.Earliest != nil && s.date(*full.Earliest) != s.date(*full.Latest):
+		return fmt.Sprintf("Full between %s and %s", s.date(*full.Earliest), s.date(*full.Latest))
 	case old && full.Latest != nil:
 		return fmt.Sprintf("Full by %s", s.date(*full.Latest))
 	case old && d.Verdict != "unknown":

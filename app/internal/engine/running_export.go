@@ -54,11 +54,9 @@ func (j *job) exportScan() (v view.ScanExport) {
 	return v
 }
 
-// report returns what the page adds to the report of a scan: the commands of its what-ifs, and a warning about its age.
-func (s *scanned) report() (r answer.Report) {
-	if s.IsOld(s.now) {
-		r.Notices = []string{"This data is over a day old. Scan the cluster again before you run a command."}
-	}
+// report returns what the page adds to the report of a scan: the commands of its what-ifs, and the present time.
+func (s *scanned) report() answer.Report {
+	r := answer.Report{Now: s.now}
 	if len(s.answer.Brief().WhatIf) > 0 {
 		script, moves := answer.ExportWhatIfs(s.answer, s.measured.answer)
 		if r.Commands = script; moves.Steps != nil {
@@ -98,8 +96,15 @@ func (j *job) scanCard(s *scanned) *card.Card {
 			c.Rows = append(c.Rows, chart.Row{Label: labelOf(d), Value: value, Emphasized: s.level(d) == view.Error, Bar: s.bar(d, false)})
 		}
 	}
+	if tried := s.tried(); tried != nil && len(tried.Loss) > 0 {
+		c.Headline = slices.Concat(c.Headline, view.Plain(". "+view.DeletesRecords))
+	}
+	note := j.oldScan(nil)
 	if len(s.Findings) > 0 && !s.Findings[0].Minor {
-		c.Note = view.Plain(s.Findings[0].Title + ".")
+		note = strings.TrimSpace(note + " " + s.Findings[0].Title + ".")
+	}
+	if note != "" {
+		c.Note = view.Plain(note)
 	}
 	if s.now == 0 {
 		c.Inputs = exampleNote + " " + c.Inputs

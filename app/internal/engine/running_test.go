@@ -167,7 +167,7 @@ func TestOldSnapshotHasDates(t *testing.T) {
 	v := scanned(p, view.RunningPanel, view.RunningNow, strconv.FormatInt(later, 10))
 	assert.True(t, v.Old)
 	assert.Contains(t, plain(v.Headline), "was 82 % full on 13 Oct 2026")
-	assert.Equal(t, "Full by 18\u00a0Oct", v.Dirs[0].When.Text)
+	assert.Equal(t, "Full between 16\u00a0Oct and 18\u00a0Oct", v.Dirs[0].When.Text)
 	assert.Equal(t, "Snapshot", v.ChartTable.Rows[0][0].Text)
 }
 

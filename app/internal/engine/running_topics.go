@@ -82,7 +82,7 @@ func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.Running
 	if t.Bytes == nil {
 		return row
 	}
-	row.Class, row.Layout = topicClass(rank), row.Layout+", "+view.Count(t.Replicas, "%s replica", "%s replicas")
+	row.Class, row.Layout = topicClass(rank), row.Layout+", "+view.Count(t.Replicas, "%s replica", "%s replicas in total")
 	if most := t.Expected.High; most != nil && *most > 0 && *t.Bytes/2 >= *most && s.hasFinding(t.Name) {
 		row.Excess = fmt.Sprintf("%s × expected", view.Number((*t.Bytes+*most/2) / *most))
 	}

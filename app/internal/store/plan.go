@@ -22,6 +22,9 @@ func (s *Store) PlanRequest() view.Request {
 	if r.FilesID != 0 && r.FilesID == s.requestedID {
 		r.Options = view.Pairs{{Key: view.RequestedOutput, Value: "true"}}
 	}
+	if len(r.Files) > 0 && !s.PlanIsOfExample() {
+		r.Options = append(r.Options, presentTime())
+	}
 	return r
 }
 

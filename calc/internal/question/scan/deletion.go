@@ -63,8 +63,12 @@ func (m *model) deletionBy(t *topic, log sim.LogConfig) (d deletion) {
 			c.kind = KindRetention
 		}
 		_, records := p.describe(&c)
-		if share, isListed := m.listedOlderThan(t, log.RetentionMs); isListed && !bySize && c.lost == wholeTopic {
-			records = fmt.Sprintf("%s, which the file times put at %s of its listed segments", records, share)
+		switch older, listed := m.listedOlderThan(t, log.RetentionMs); {
+		case listed == 0 || bySize || c.lost != wholeTopic:
+		case older == 0:
+			records = fmt.Sprintf("nothing now, by the file times, and later the records of %s that are older than %s", t.Name, format.Duration(log.RetentionMs))
+		default:
+			records = fmt.Sprintf("%s, which the file times put at %s of its listed segments", records, format.Share(older, listed))
 		}
 		d.records = append(d.records, records)
 		d.groups = append(d.groups, m.groupsBehind(t, func(p *partition) units.Offset {
@@ -78,10 +82,9 @@ func (m *model) deletionBy(t *topic, log sim.LogConfig) (d deletion) {
 	return d
 }
 
-// listedOlderThan returns the share of a topic's listed bytes that were written more than some time ago. It is no bound, because
-// retention goes by the timestamps of the records. A listing lacks the remote segments of a tiered topic.
-func (m *model) listedOlderThan(t *topic, age units.Millis) (share string, ok bool) {
-	var older, all units.Bytes
+// listedOlderThan returns a topic's listed bytes that were written more than some time ago, and all of them. It is no bound, because
+// retention goes by the timestamps of the records. Both are 0 without dates, and for a tiered topic, whose remote segments a listing lacks.
+func (m *model) listedOlderThan(t *topic, age units.Millis) (older, all units.Bytes) {
 	for r := range t.replicas {
 		if r.lastWrite(len(r.Segments)) == 0 {
 			continue
@@ -93,10 +96,10 @@ func (m *model) listedOlderThan(t *topic, age units.Millis) (share string, ok bo
 			}
 		}
 	}
-	if all == 0 || m.TakenAt <= 0 || t.today.log.RemoteStorage {
-		return "", false
+	if m.TakenAt <= 0 || t.today.log.RemoteStorage {
+		return 0, 0
 	}
-	return format.Share(older, all), true
+	return older, all
 }
 
 // logEnd returns the log end offset, or the largest offset if it was not read.

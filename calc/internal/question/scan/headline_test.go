@@ -20,8 +20,8 @@ func TestHeadlineOfAnOldSnapshot(t *testing.T) {
 	r := example().scan(t)
 	for age, want := range map[units.Millis]string{
 		day:     "/data/a on broker 2 is 82 % full. It fills up in 3 to 6 d.|Topic audit causes 96 % of the growth. 5 other log directories are at risk within 30 d.",
-		2 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
-		9 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up by 18 Oct 2026.|That date has passed. Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
+		2 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up between 16 Oct 2026 and 18 Oct 2026.|Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
+		9 * day: "/data/a on broker 2 was 82 % full on 13 Oct 2026. It was forecast to fill up between 16 Oct 2026 and 18 Oct 2026.|The last date of the forecast, 18 Oct 2026, has passed. Topic audit causes 96 % of the growth. 5 other log directories were at risk until 12 Nov 2026.",
 	} {
 		headline, rest := r.Headline(*r.TakenAt + age)
 		assert.Equal(t, want, strings.ReplaceAll(headline+"|"+rest, "\u00a0", " "))

@@ -30,8 +30,19 @@ func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
 	}
 	step.Commands = known.Commands
 	step.typed = strings.Join(known.Commands, "; ")
-	step.enough = freed >= a.need // the disk is then within the usage limit
+	// The disk is then within the usage limit, or a new scan is ok: it expects that, and the disk does not fill up at the upper end.
+	step.enough = freed >= a.need || a.d.Verdict != Unknown && a.isClearedBy(freed)
 	return step
+}
+
+// isClearedBy reports whether a forecast without some other data would stay within the usage limit, and raise no alarm.
+func (a *adviser) isClearedBy(freed units.Bytes) bool {
+	d := a.d
+	if d.Capacity == nil || d.VolumePeakHigh == nil || *d.VolumePeakHigh-freed >= *d.Capacity {
+		return false
+	}
+	expected := max(d.expectedPeak(), sum(a.grownUsage(d), d.dir.volume.moved.toReceive))
+	return expected-freed <= a.model.limit().Of(*d.Capacity)
 }
 
 // dataStep is what to do about some data that is not in replicas.
@@ -43,7 +54,8 @@ type dataStep struct {
 // otherDataStep returns the step for the largest kind of other data on a volume, or nil unless the input shows over half of a size.
 func (m *model) otherDataStep(v *volume, size units.Bytes) *dataStep {
 	files := m.otherFiles(v)
-	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers), m.closeStep(v)}
+	closing := m.closeStep(v)
+	steps := []dataStep{m.moveStep(files.movable), m.purgeStep(files.zooKeepers), closing}
 	var shown units.Bytes
 	for _, step := range steps {
 		shown = sum(shown, step.frees)
@@ -51,7 +63,12 @@ func (m *model) otherDataStep(v *volume, size units.Bytes) *dataStep {
 	if shown <= size/2 {
 		return nil
 	}
-	return new(slices.MaxFunc(steps, func(a, b dataStep) int { return cmp.Compare(a.frees, b.frees) }))
+	step := slices.MaxFunc(steps, func(a, b dataStep) int { return cmp.Compare(a.frees, b.frees) })
+	open := slices.DeleteFunc(m.openFilesOn(v), isLiveSegment)
+	if len(open) > 0 && open[0].Bytes > size/10 && step.frees > closing.frees {
+		step.Note = sentences(step.Note, fmt.Sprintf("The deleted %s is still open in %s.", m.largestEntries(asEntries(open[:1])), processesOf(open[:1])))
+	}
+	return &step
 }
 
 func (m *model) moveStep(entries []snapshot.Entry) dataStep {

@@ -159,7 +159,11 @@ func Report(r *Result, top *brief.Brief, h brief.Handover) []byte {
 	b.Assumed, b.Appendix.Subject = nil, "scan of a running cluster"
 	h.Details, h.NoLink = func(l layout.Writer) { WriteDetails(l, r, MarkdownRows) }, "a link cannot hold a scan"
 	if r.TakenAt != nil {
-		h.Scanned = time.UnixMilli(int64(*r.TakenAt)).UTC()
+		h.Scanned, h.Age.At = time.UnixMilli(int64(*r.TakenAt)).UTC(), *r.TakenAt
+	}
+	b.Dates = brief.Dates{} // they have only the earliest time of the headline's range
+	if d := r.worstOnline(); d != nil && d.fillsUp() && r.model.overfillOf(d) == 0 {
+		h.RunsOut = brief.Outlook{Earliest: d.FullIn.Earliest, Latest: d.FullIn.Latest}
 	}
 	return b.Report(h)
 }

@@ -74,7 +74,7 @@ func (r *Result) headlineEntry(d *brief.Draft, s summary, now units.Millis) (bri
 		evidence = append(evidence, brief.Text(growth.Observation))
 	}
 	unfreed := []brief.Part{brief.Text(r.model.tried.unfreed())}
-	entry.Causes = slices.Concat(st.losses, unfreed, evidence, s.dated, []brief.Part{s.doubt, s.notice, s.unseen})
+	entry.Causes = slices.Concat(st.losses, unfreed, s.dated, evidence, []brief.Part{s.doubt, s.notice, s.unseen})
 	if r.AtRisk {
 		entry.Headline.Verdict = brief.AtRisk
 		// An entry has one caveat. What the alarm itself rests on comes before what is unknown about other disks.
@@ -197,10 +197,12 @@ func (r *Result) aboutDisks(s summary, now units.Millis, undecided bool) (st sta
 		if !undecided && worst.Verdict == Fits {
 			st.next = []brief.Part{brief.NoneFullWithin(r.Horizon)}
 		}
-	case shifts: // an old snapshot: the outlook counts from that day, so it moves to the next line, which has dates
+	case shifts: // an old snapshot: the outlook counts from that day, so it gets dates
 		shift.Still = brief.Outlook{}
-		st.Fact = shift
-		st.next = []brief.Part{s.fact()}
+		st.Fact, st.next = shift, []brief.Part{s.fact()}
+		if past, isDated := s.state.Outlook.(brief.PastOutlook); isDated && worst.fillsUp() && !s.state.Unmeasured {
+			st.Fact, st.next = brief.Words{Units: r.Units}.Say("%s, but it %s", shift, past), []brief.Part{s.state.Usage}
+		}
 	case r.model.overfillOf(worst) > 0:
 		st = r.aboutOverfill(worst, s, r.IsOld(now))
 	case worst.flood() != nil:

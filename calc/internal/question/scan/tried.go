@@ -257,8 +257,14 @@ func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
 // peakAfterDrop returns the highest usage of a volume once the what-ifs have freed their space, or 0 without a forecast. The forecast
 // itself starts with today's usage.
 func (m *model) peakAfterDrop(d *LogDir) units.Bytes {
+	peak, _ := m.peaksAfterDrop(d)
+	return peak
+}
+
+// peaksAfterDrop is [model.peakAfterDrop] with the upper end.
+func (m *model) peaksAfterDrop(d *LogDir) (likely, high units.Bytes) {
 	if d.Peak == nil {
-		return 0
+		return 0, 0
 	}
 	v := d.dir.volume
 	later, halfway := v.usage, v.replicas-m.tried.freedOn(v)/2
@@ -268,8 +274,12 @@ func (m *model) peakAfterDrop(d *LogDir) units.Bytes {
 	for len(later) > 1 && later[1].likely() < later[0].likely() { // the topics are checked one after another
 		later = later[1:]
 	}
-	peak, _ := later.peak()
-	return sum(v.used()-v.replicas, peak)
+	likely, _ = later.peak()
+	for len(later) > 1 && later[1].highest() < later[0].highest() { // at the upper end, the check runs later
+		later = later[1:]
+	}
+	_, high = later.peak()
+	return sum(v.used()-v.replicas, likely), sum(v.used()-v.replicas, max(high, likely))
 }
 
 // peak returns the highest usage of the volume in the forecast, or 0 if there is none.

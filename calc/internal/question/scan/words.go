@@ -126,9 +126,12 @@ func (r *Result) logDirTable(most int) (t layout.Table) {
 			row[4] = brief.UsedShare(*d.VolumeUsed, *d.Capacity)
 			row[5] = "?"
 			if d.VolumePeak != nil && d.Verdict != Unknown { // an undecided peak rests on a guess or on incomplete input
+				likely, high := *d.VolumePeak, *d.VolumePeakHigh
+				if d.After != nil { // as in the bar, the minutes before the deletion are no peak of the what-ifs
+					likely, high = r.model.peaksAfterDrop(&d)
+				}
 				// A forecast can exceed the capacity, but a disk cannot be over 100 % full.
-				row[5] = span(format.Share(min(*d.VolumePeak, *d.Capacity), *d.Capacity),
-					format.Share(min(*d.VolumePeakHigh, *d.Capacity), *d.Capacity))
+				row[5] = span(format.Share(min(likely, *d.Capacity), *d.Capacity), format.Share(min(high, *d.Capacity), *d.Capacity))
 			}
 		case d.Peak != nil && len(d.dir.volume.guessed) > 0: // an unknown retention may end the growth sooner
 			row[5] = "≤ " + r.size(d.PeakHigh)

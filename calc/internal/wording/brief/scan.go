@@ -147,12 +147,16 @@ func (o Outlook) Phrase(w Words) Phrase {
 	return Phrase{}
 }
 
-// PastOutlook is the [Outlook] of an old snapshot. One of its dates is set.
-type PastOutlook struct{ By, From, Before string }
+// PastOutlook is the [Outlook] of an old snapshot. It has Before, or else one or both of the other dates.
+type PastOutlook struct{ From, By, Before string }
 
 // Phrase returns words such as "was forecast to fill up by 18 Oct 2026".
 func (o PastOutlook) Phrase(w Words) Phrase {
 	switch {
+	case o.By != "" && o.From == o.By:
+		return w.Say("was forecast to fill up on %s", o.By)
+	case o.By != "" && o.From != "":
+		return w.Say("was forecast to fill up between %s and %s", o.From, o.By)
 	case o.By != "":
 		return w.Say("was forecast to fill up by %s", o.By)
 	case o.From != "":
@@ -175,11 +179,19 @@ func (l LacksForMove) Phrase(w Words) Phrase {
 	return w.Say("lacks %s for a running move", l.Bytes)
 }
 
-// DatePassed says that the date of an old forecast is over.
-type DatePassed struct{}
+// DatePassed is a date of an old forecast that is over.
+type DatePassed struct {
+	Date       string
+	IsEarliest bool // the forecast has later ones
+}
 
-// Phrase returns the remark.
-func (DatePassed) Phrase(w Words) Phrase { return w.Say("that date has passed") }
+// Phrase returns a sentence that can stand anywhere.
+func (d DatePassed) Phrase(w Words) Phrase {
+	if d.IsEarliest {
+		return w.Say("the earliest date of the forecast, %s, has passed", d.Date)
+	}
+	return w.Say("the last date of the forecast, %s, has passed", d.Date)
+}
 
 // Forecast is the usage of a log directory and its outlook.
 type Forecast struct {

@@ -1,0 +1,14 @@
+package store
+
+import (
+	"strconv"
+	"time"
+
+	"github.com/partsize/partsize/app/internal/view"
+)
+
+// presentTime returns the option by which the engine knows the age of a scan. It changes only once an hour, because each change is a new
+// request.
+func presentTime() view.Pair {
+	return view.Pair{Key: view.RunningNow, Value: strconv.FormatInt(time.Now().Truncate(time.Hour).UnixMilli(), 10)}
+}
