@@ -150,7 +150,9 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	r.newTopics = p.created
 	r.weigh(ctx)
 	p.review()
-	r.addRestore(ctx, &p.Exported, format)
+	if err := r.addRestore(ctx, &p.Exported, format); err != nil {
+		return Exported{}, err
+	}
 	p.warn(warnings...) // what the commands do matters more than how the files were read
 	p.Warnings = slices.Concat(s.risks(ctx, p.losing), p.Warnings)
 	return p.Exported, nil
