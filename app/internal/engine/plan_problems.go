@@ -40,6 +40,8 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 			problem.Text = j.durationProblem(row, problem.Text)
 		} else if key == view.StartKey {
 			problem.Text = j.startProblem(problem.Text)
+		} else if key == view.RestoreKey {
+			problem.Text = j.restoreProblem(problem.Text)
 		}
 		if !slices.ContainsFunc(problems, func(other view.Problem) bool { return other.Field == problem.Field && problem.Field != "" }) {
 			problems = append(problems, problem)
@@ -90,6 +92,9 @@ func (j *job) fieldFor(topic, setting string) string {
 	topic, row := cmp.Or(topic, scope), view.ClusterRow
 	if key == view.StartSetting {
 		return view.StartKey
+	}
+	if key == view.RestoreSetting {
+		return view.RestoreKey
 	}
 	if key == view.DurationSetting {
 		return j.fieldsOf(view.Pairs{{Key: topic + ":" + key}})[0].Key

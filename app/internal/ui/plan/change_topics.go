@@ -32,6 +32,7 @@ func (v *View) changeTopics() ui.Node {
 	topics, removed, all := view.TopicsOf(v.plan), v.removedRows(), v.allTopicsPairs()
 	adders := v.adders("Paste rows or files")
 	if len(topics)+len(removed) == 0 {
+		all = slices.Insert(all, 2, v.restorePairs(view.ClusterRow)...)
 		all = slices.Insert(all, 1, append(v.durationPairs(view.ClusterRow), v.growthPair())...)
 		return ui.El("section.sides#topics", drawHead(ui.El("h2", "All topics"), 1), drawPairs(all), adders).On("paste", v.onPaste)
 	}
@@ -119,7 +120,7 @@ type changedRow struct {
 	Name            field
 	Facts, Changes  string // on the button that opens it, and what that hides
 	Rate, Retention pair
-	Duration        []pair // see [View.durationPairs]
+	Duration        []pair // see [View.durationPairs] and [View.restorePairs]
 	Growth          pair   // only of all topics
 	Details         []pair
 	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
@@ -129,7 +130,8 @@ type changedRow struct {
 }
 
 func (v *View) allTopicsRow(pairs []pair) changedRow {
-	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1], Duration: v.durationPairs(view.ClusterRow), Growth: v.growthPair()}
+	d := changedRow{Index: view.ClusterRow, Facts: "Replicas", Rate: pairs[0], Retention: pairs[1], Growth: v.growthPair(),
+		Duration: append(v.durationPairs(view.ClusterRow), v.restorePairs(view.ClusterRow)...)}
 	d.Name.Placeholder = "All topics"
 	if d.Rate.Entry.Try != "" && d.Rate.Try.Note == "" {
 		d.Rate.Try.Note = v.exceptions()
@@ -244,7 +246,7 @@ func (v *View) detailPairs(row int, all bool) (pairs []pair) {
 func (v *View) changedRow(row int) changedRow {
 	t, topic := &v.table, v.plan.Topics[row]
 	d := changedRow{Index: row, Name: v.cell(row, view.NameKey), Facts: v.facts(row), Rate: v.ratePair(row), Retention: v.topicPair(row, "retention.ms"),
-		Duration: v.durationPairs(row), Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
+		Duration: append(v.durationPairs(row), v.restorePairs(row)...), Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
 	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Text(view.UsedKey) != ""
 	details := v.detailPairs(row, t.expanded[row])
 	if v.unfolds(slices.ContainsFunc(details, pair.needsAttention)) {

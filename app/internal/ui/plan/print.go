@@ -62,9 +62,9 @@ func (v *View) printedChanges() (head []string, rows [][]string) {
 	}
 	all := v.allTopicsPairs()
 	all[0].Try.Placeholder, all[1].Today.Placeholder = "", ""
-	add("All topics", all[0], all[1], changesIn(slices.Concat(v.durationPairs(view.ClusterRow), all[2:]))...)
+	add("All topics", all[0], all[1], changesIn(slices.Concat(v.durationPairs(view.ClusterRow), v.restorePairs(view.ClusterRow), all[2:]))...)
 	for row, topic := range view.TopicsOf(v.plan) {
-		add(topic.Label(), v.ratePair(row), v.topicPair(row, "retention.ms"), append([]string{v.facts(row)}, changesIn(slices.Concat(v.durationPairs(row), v.detailPairs(row, false)))...)...)
+		add(topic.Label(), v.ratePair(row), v.topicPair(row, "retention.ms"), append([]string{v.facts(row)}, changesIn(slices.Concat(v.durationPairs(row), v.restorePairs(row), v.detailPairs(row, false)))...)...)
 	}
 	for _, was := range v.removedRows() {
 		add(v.topicsToday[was].Label(), pair{}, pair{}, isRemoved)
