@@ -17,7 +17,7 @@ func (j *job) keepScanForecast(v *view.Plan, p *planned) {
 		return
 	}
 	defer func(r view.Request) { j.Request = r }(j.Request)
-	j.Settings, j.Options = j.settingsOfScan(), view.Pairs{{Key: view.RunningDirs, Value: "1"}}
+	j.Settings, j.Options = j.settingsOfScan(), j.Options.Only(view.RunningNow).With(view.RunningDirs, "1")
 	scan := j.running(answer.Scan{})
 	if scan.Level != view.Error || scan.Chart.Height == 0 {
 		return

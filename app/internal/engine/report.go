@@ -14,6 +14,7 @@ func init() { handle(view.ReportPanel, (*job).report) }
 // report returns the CLI's report for the answer on screen.
 func (j *job) report() view.Export {
 	r := answer.Report{Link: j.Options.Get(view.ReportLink), NoLink: j.Options.Get(view.ReportNoLink), Written: j.reportDay()}
+	r.Now, r.Scanned = j.now(), j.scannedAt()
 	leader, lead := view.Leader(j.Options.Get(view.ReportLeader)), j.Options.Get(view.ReportLead)
 	if warning := j.Options.Get(view.ReportWarning); warning != "" {
 		r.Notices = []string{warning}
@@ -92,6 +93,6 @@ func (j *job) reportOfScanForecast(written time.Time) string {
 	if shown := j.plan(); shown.Course == nil || shown.Course.Scanned == nil {
 		return ""
 	}
-	j.Settings, j.Options = j.settingsOfScan(), view.Pairs{{Key: view.ReportDay, Value: written.Format(time.DateOnly)}}
+	j.Settings, j.Options = j.settingsOfScan(), j.Options.Only(view.RunningNow).With(view.ReportDay, written.Format(time.DateOnly))
 	return j.exportScan().Text
 }

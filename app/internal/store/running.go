@@ -2,8 +2,6 @@ package store
 
 import (
 	"slices"
-	"strconv"
-	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 )
@@ -137,7 +135,7 @@ func (s *Store) changeRunning(gesture string, r Running) {
 func (s *Store) RunningRequest(options ...view.Pair) view.Request {
 	r := &s.Running
 	if !r.Example {
-		options = append(options, view.Pair{Key: view.RunningNow, Value: strconv.FormatInt(time.Now().Truncate(time.Hour).UnixMilli(), 10)})
+		options = append(options, presentTime())
 	}
 	return view.Request{Settings: r.Settings, Options: options, Files: r.Files, FilesID: r.FilesID}
 }

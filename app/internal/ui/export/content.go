@@ -195,6 +195,9 @@ func (c *content) addRunning(p *ui.Page) {
 		c.blocked = invalidInput
 	default:
 		c.addPicture(fmt.Sprintf("%s over time", running.Data.Selected), running.Data.Chart)
+		if tried := running.Data.Tried; tried != nil && len(tried.Loss) > 0 && len(c.pictures) > 0 {
+			c.pictures[0].answer = fmt.Sprintf("%s. %s", running.Data.Headline, view.DeletesRecords)
+		}
 		if tried := running.Data.Tried; tried != nil && tried.HasCommands {
 			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
 		}

@@ -62,6 +62,7 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 		}
 		r = p.WithScannedSize(p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
+		r = p.WithScannedLog(r)
 	}
 	switch plan := p.TroubleOfPlan(); {
 	case plan != nil:

@@ -174,7 +174,7 @@ func (o *outlook) markBars(a *answer.Answer) {
 	isUneven := slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Percent != o.disk.Percent })
 	switch {
 	case o.IsChange:
-		bar(o.Start, o.todayText(), "Today")
+		bar(o.Start, o.todayText(), o.StartName)
 		bar(o.Settled, after, "After")
 	case isUneven && len(disks) <= mostDisks && !o.OwnSize && !slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Lost }):
 		for i, d := range disks {
@@ -185,10 +185,10 @@ func (o *outlook) markBars(a *answer.Answer) {
 			o.mark(even, "", diskview.EvenedNames(peak, size)...)
 		}
 	case after != o.todayText():
-		bar(o.Start, o.todayText(), "Today")
+		bar(o.Start, o.todayText(), o.StartName)
 		bar(o.Settled, after, "Peak")
 	default:
-		bar(o.Start, o.todayText(), "Today")
+		bar(o.Start, o.todayText(), o.StartName)
 	}
 }
 
