@@ -76,7 +76,7 @@ func TestComparedClustersHaveTheFiguresOfEachSide(t *testing.T) {
 		"segment.bytes=128MB":    "The fullest broker's peak falls by 22.",
 		"brokers=6":              "this needs a reassignment",
 		"retention=3d":           "The change deletes records older than 3 days",
-		"topic-2:retention=3d":   "The change deletes records of topic-2.",
+		"topic-2:retention=3d":   "The change deletes records of topic-2 older than 3 days.",
 		"retention.bytes=1GB":    "The change deletes records",
 		"retention.bytes=50GB":   "the size limit deletes records if a partition exceeds 50",
 		"retention=14d disk=1GB": "The change does not fit",
@@ -215,7 +215,7 @@ func TestAChangeThatNamesOneTopicKeepsItsEffectOnTheOthers(t *testing.T) {
 			assert.IsType(t, [2]*core.Answer{}, a.Detail, "a program still gets the figures of the named topic")
 		}
 		alone := ask(t, baseline, answer.Compare{With: baseline.With(nil, pairs("clicks:retention=12h disk=6TB")...)})
-		assert.Contains(t, alone.Brief().Headline, "The change deletes records of clicks. The data fits")
+		assert.Contains(t, alone.Brief().Headline, "The change deletes records of clicks older than 12 hours. The data fits")
 	}
 }
 
