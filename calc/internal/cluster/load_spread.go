@@ -44,7 +44,7 @@ func (l *loader) assignPartitionRules() {
 		if i == l.Selected && len(t.Settings) == 0 && !t.HasThroughput() {
 			continue // it only illustrates the defaults of the brokers
 		}
-		isEntered := t.Place.File+t.Place.Path == "" && t.origins.fileOf("produce") == "" || t.unnamed || isTable[t.Place.File]
+		isEntered := !t.declared && t.Place.File+t.Place.Path == "" && t.origins.fileOf("produce") == "" || t.unnamed || isTable[t.Place.File]
 		if isEntered || l.AnyTopic {
 			t.rule = cmp.Or(l.PartitionsOf[t.Name], l.Rules.Partitions)
 		}
