@@ -50,27 +50,25 @@ func (v *View) changeTopics() ui.Node {
 		ui.El("p.more", v.moreTopics(len(topics)-len(rows)), v.filter()), adders).On("paste", v.onPaste)
 }
 
-// offersRate reports whether the line of all topics has a field for today's throughput, which may explain a growth of the disks,
-// or show how much space another retention frees. Once that setting has had a Try, it keeps its line in the fold.
+// offersRate reports whether the line of all topics has a field for today's throughput, which shows what the used space consists of.
+// Once that setting has had a Try, it keeps its line in the fold.
 func (v *View) offersRate() bool {
 	v.table.hasTriedRate = v.table.hasTriedRate || v.change.Entry(view.ClusterRow, store.PerTopic).IsChanged()
-	isWanted := v.change.Today(view.ClusterRow).Get(view.DiskGrowth) != "" || v.isInUse(store.PerTopic) ||
-		v.change.Entry(view.ClusterRow, "retention.ms").IsChanged()
-	return isWanted && v.change.IsTyped() && view.TopicsOf(v.plan) == nil && !v.table.hasTriedRate
+	return v.change.IsTyped() && view.TopicsOf(v.plan) == nil && !v.table.hasTriedRate
 }
 
 // allTopicsPairs returns the throughput, the retention and the replicas of all topics.
 func (v *View) allTopicsPairs() []pair {
 	hasTopics := view.TopicsOf(v.plan) != nil
 	hasRemainder := !hasTopics || v.change.Today(view.ClusterRow).Get(view.UsedKey) != ""
-	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not needed"), v.answer.RateToday))
+	rate := v.pair(view.ClusterRow, view.FactorKey, labels[store.PerTopic], cmp.Or(ui.If(hasRemainder, "not set"), v.answer.RateToday))
 	rate.Today.IsOutput, rate.Try.UnitOf = true, v.answer.RateToday
 	switch today := v.change.Today(view.ClusterRow); {
 	case v.offersRate():
 		rate.Today = v.clusterPair(store.PerTopic, optional).Today
 	case !hasTopics && today.Get(store.PerTopic) != "":
 		rate.Today.Placeholder = view.Clip(today.Get(store.PerTopic))
-	case hasTopics && hasRemainder && today.Get(view.DiskGrowth) != "":
+	case hasTopics && hasRemainder:
 		rate.Today.Placeholder = "by topic"
 	}
 	if rate.Try.Text == "" {

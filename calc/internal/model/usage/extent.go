@@ -101,6 +101,19 @@ func (f Future) Instead(disk Case, span units.Millis) Future {
 	return f.trend.onAnyDisk().Of(disk, span)
 }
 
+// WithShortRetention returns the future if the growth is in topics that keep no longer than a load lasts. It then follows the load in full.
+func (f Future) WithShortRetention() Future {
+	shares := map[Retentions]int64{}
+	for r, share := range f.trend.pace.Shares {
+		if lasts := r.Load.To - r.Load.From; r.Load.Ends() && r.KeptToday > lasts {
+			r.LoadKept, r.KeptToday, r.Restored = lasts, lasts, 0
+		}
+		shares[r] = intmath.Add(shares[r], share)
+	}
+	f.trend.pace.Shares = shares
+	return f.Plus(0)
+}
+
 // Plus returns the future of the same disk with further data, which is there from the start.
 func (f Future) Plus(more units.Bytes) Future {
 	disk := f.Logs
