@@ -88,6 +88,9 @@ func drawCrossed(r *rand.Rand) crossed {
 	}
 	c.sale = oneOfThese(r, "", "6h", "2d", "10d")
 	c.saleIn = oneOfThese(r, "", "0", "20d", "10months")
+	if isRunning && !isForever && r.Float64() < 0.3 { // some topics keep less than the default retention
+		c.writes *= 3
+	}
 	return c
 }
 

@@ -150,15 +150,16 @@ func TestNoSilentVerdictOnARunningCluster(t *testing.T) {
 		{spike + "--with retention=3d", "unknown", `fits at 7\d %, if the cluster is younger than 7 days`, "only a guess"},
 		{spike + "partitions=30 oldest.record=88h --with retention=3d", "unknown", `7\d %`, "younger"},
 		{today + "disk.used=70% disk.growth=20GB/day --with retention=3d", "fails", `The figures apply if all used space has this retention`, "Add "},
-		{today + "today=steady-state disk.used=70% --with retention=3d throughput=4x for=1d", "unknown", `at least 5[0-2] % of`, ""},
+		{today + "today=steady-state disk.used=70% --with retention=3d throughput=4x for=1d", "unknown", `at least 9[0-2] % of`, ""},
 		{today + "today=steady-state disk.used=86% --with retention=156h", "tight", "only falls from 86 % to just over 80 %", ""},
-		{today + "today=steady-state disk.used=50% throughput=9.9MB/s partitions=48 --with disk=3TB", "fails", `would store 18.0 TB, but disk.used shows 6.00 TB`, ""},
+		{today + "disk.used=50% throughput=9.9MB/s partitions=48 --with disk=3TB", "fails", `would store 18.0 TB, but disk.used shows 6.00 TB`, ""},
+		{today + "today=steady-state disk.used=50% throughput=9.9MB/s partitions=48 --with disk=3TB", "ok", `fits at 3\d %.* stays 2.3 days on average`, "would store"},
 		{today + "today=steady-state disk.used=50% throughput=3.3MB/s partitions=48 --with disk=3TB", "ok", "fits at 3", "would store"},
 		{named + "brokers=3", "unknown", `reaches up to (8[89]|90) %, or 6[12] % at best`, ""},
 		{named + "brokers=4", "ok", `fits at 4[67] % to 6[67] %.* Assumed all other data has this retention`, "equally full"},
 		{today + "disk.used=50% growth=2%/month today=steady-state --with throughput=2.2x for=2d in=0 in=10months", "tight", "after 10 months", ""},
 		{"size throughput=5000msg/s message.size=500 retention=7d replicas=3 brokers=3 disk=10TB", "ok", "^The data fits.* 16 %", ""},
-		{"size brokers=3 disk=1TB disk.used=88% disk.growth=10GB/h retention=7d replicas=3", "fails", "full after 12 hours", `disk=\d+TB|Disk needed`},
+		{"size brokers=3 disk=1TB disk.used=88% disk.growth=10GB/h retention=7d replicas=3", "fails", "full after 12 hours", `(Fix|or) disk=|Disk needed`},
 		{"size brokers=3 disk=1TB disk.used=99% disk.growth=20GB/day retention=7d replicas=3", "fails", `full after 12 hours.* Fix disk=`, ""},
 	} {
 		screen := wordsOfScreen(t, c.line)
@@ -178,7 +179,7 @@ func TestThePrintedCommandAppliesAFixOfARunningCluster(t *testing.T) {
 		"cluster brokers=6 disk=4TB disk.used=2.6TB disk.growth=15GB/day",
 		"check --service msk brokers=3 disk=1000GiB disk.used=90% retention=3d replicas=3 today=steady-state",
 	} {
-		found := regexp.MustCompile(`partsize (compare .*) to try a fix`).FindStringSubmatch(strings.ReplaceAll(wordsOfScreen(t, line), `\ `, ""))
+		found := regexp.MustCompile(`.*partsize (compare .*) to try a fix`).FindStringSubmatch(strings.ReplaceAll(wordsOfScreen(t, line), `\ `, ""))
 		require.NotNil(t, found, line)
 		assert.Equal(t, answer.StatusOK, briefOfLine(t, found[1]).Status, found[1])
 	}

@@ -117,7 +117,8 @@ func TestAScreenRepeatsNothing(t *testing.T) {
 
 	assert.Equal(t, 1, strings.Count(wordsOfScreen(t, "size --service msk throughput=100MB/s retention=7d"), "brokers=15"))
 
-	const today = " brokers=4 disk=2TB disk.used=52% rf=3 throughput=2.29MB/s retention=7d --json"
+	const today = " brokers=4 disk=2TB disk.used=52% rf=3 throughput=1MB/s retention=7d --json"
+	assert.NotContains(t, outputIn(t, nil, "cluster"+strings.Replace(today, "1MB/s", "2.29MB/s", 1)), "add new traffic with", "it explains the used space")
 	assert.Contains(t, outputIn(t, nil, "cluster"+today), "add new traffic with")
 	assert.NotContains(t, outputIn(t, nil, "compare"+today+" --with fraud:throughput=1MB/s"), "add new traffic with")
 }

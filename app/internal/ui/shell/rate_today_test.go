@@ -9,15 +9,13 @@ import (
 	"github.com/partsize/partsize/app/internal/ui"
 )
 
-func TestTodaysThroughputIsOptionalBesideAGrowth(t *testing.T) {
+func TestTodaysThroughputIsOptional(t *testing.T) {
 	t.Parallel()
 	const rate = "today:topic.produce"
 	v := visit(t, store.EmptyChangeLink()).fill("today:brokers=3 today:disk=2TB today:disk.used=20% today:retention.ms=14d today:replication.factor=3")
-	assert.Contains(t, v.text("topics"), "not needed")
+	assert.Equal(t, "optional", v.field(rate).attribute("placeholder"))
 
 	v.enter(growthToday, "86GB/day")
-	assert.NotContains(t, v.text("topics"), "not needed")
-	assert.Equal(t, "optional", v.field(rate).attribute("placeholder"))
 	assert.Contains(t, v.text("sentence"), "full after")
 
 	v.enter(rate, "1MB/s")
@@ -34,7 +32,6 @@ func TestTodaysThroughputIsOptionalBesideAGrowth(t *testing.T) {
 func TestAMissingThroughputLeadsToTheLineOfAllTopics(t *testing.T) {
 	t.Parallel()
 	v := growing(t).fill("today:retention.ms=forever")
-	assert.NotContains(t, v.text("topics"), "not needed")
 	v.click("Enter it")
 	assert.Empty(t, v.find(func(c control) bool { return c.name() == "today:segment.ms" }), "the fold stays closed")
 	assert.Empty(t, v.shows("today:topic.produce"))
@@ -44,6 +41,5 @@ func TestACutThatAsksForTodaysThroughputHasAFieldForIt(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.EmptyChangeLink()).fill("today:brokers=3 today:disk=2TB today:disk.used=84% today:retention.ms=5d today:replication.factor=3 retention.ms=3d")
 	assert.Contains(t, v.text("sentence"), "at best")
-	assert.NotContains(t, v.text("topics"), "not needed")
 	assert.Equal(t, "optional", v.field("today:topic.produce").attribute("placeholder"))
 }

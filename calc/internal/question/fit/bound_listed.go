@@ -118,11 +118,13 @@ func (b bounded) ofListedDisks() []doubt {
 		spread := units.Bytes(intmath.MulDiv(int64(b.counted(all)), int64(excess), int64(max(among, 1))))
 		moved.more, moved.evidence = max(min(excess-spread, unmoved), 0), brief.Excess(excess)
 	}
-	return []doubt{uneven, moved, b.ofAddedReplicas(stored), b.ofSurvivors(intmath.Add(stored, intmath.Add(avoided, unexplained)))}
+	equal := doubt{clause: b.Say("topics cause the differences between the disks"), gap: ListedGap("why the disks differ", "", scan)}
+	equal.more = max(b.ofAddedReplicas(stored), b.ofSurvivors(intmath.Add(stored, intmath.Add(avoided, unexplained))))
+	return []doubt{uneven, moved, equal}
 }
 
-// ofAddedReplicas is the doubt that the fullest disk gets its even share of further replicas. The figures give it at most one copy of all data.
-func (b bounded) ofAddedReplicas(stored units.Bytes) doubt {
+// ofAddedReplicas returns what the fullest disk gains if it gets its even share of further replicas. The figures give it at most one copy of all data.
+func (b bounded) ofAddedReplicas(stored units.Bytes) units.Bytes {
 	u := b.e.Used
 	var added units.Bytes
 	for _, t := range b.e.Workload.Topics {
@@ -133,23 +135,17 @@ func (b bounded) ofAddedReplicas(stored units.Bytes) doubt {
 		}
 		added = intmath.Add(added, units.Bytes(intmath.Mul(int64(held.OneCopy()), int64(max(t.Replication-held.Replication, 0)))))
 	}
-	d := b.causedByTopics()
 	if total := u.Total() - u.Overstated; added > 0 && !b.e.EvensOut() && !b.e.Balanced && len(b.e.Dirs) == len(u.Levels) {
 		onEach := intmath.Add(intmath.Mul(int64(slices.Max(u.ByLevel(total))), int64(len(u.Levels))), int64(added))
-		d.more = max(units.Bytes(intmath.MulDiv(int64(b.even(stored)), onEach, int64(intmath.Add(total, added))))-b.counted(stored), 0)
+		return max(units.Bytes(intmath.MulDiv(int64(b.even(stored)), onEach, int64(intmath.Add(total, added))))-b.counted(stored), 0)
 	}
-	return d
+	return 0
 }
 
-// ofSurvivors is the doubt that the brokers are equally full once each has one copy of all data.
-func (b bounded) ofSurvivors(data units.Bytes) doubt {
-	d := b.causedByTopics()
+// ofSurvivors returns what other files can add after a failure that leaves each broker one copy of all data. The figures make those equally full.
+func (b bounded) ofSurvivors(data units.Bytes) units.Bytes {
 	if lost := b.e.LeavesOneCopy(b.worst.Failure); lost > 0 && !b.e.Balanced {
-		d.more = max(b.e.Used.AfterDrain(b.even(data), len(b.e.Dirs)-lost)-b.even(data), 0)
+		return max(b.e.Used.AfterDrain(b.even(data), len(b.e.Dirs)-lost)-b.even(data), 0)
 	}
-	return d
-}
-
-func (b bounded) causedByTopics() doubt {
-	return doubt{clause: b.Say("topics cause the differences between the disks"), gap: ListedGap("why the disks differ", "", gap.Run("partsize scan"))}
+	return 0
 }

@@ -1,0 +1,232 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/cmd/internal/testsize"
+)
+
+// This file has the laws of the bound: no all-clear if the data that disk.used hides can pass the limit, and no condition if it cannot.
+
+// hiddenCluster has disks of 2 TB, three replicas and 7 days of retention. Levels are in percent, and times in days.
+type hiddenCluster struct {
+	brokers int
+	used    float64
+	// main is the share of the used space that has the typed settings. The rest has its own retention of 7 days, and no size limit.
+	main            float64
+	knowsThroughput bool    // that of the main share
+	sizeLimit       float64 // what retention.bytes allows on a disk, or 0
+	growth          float64 // of other files in a year
+	racks, survives bool
+
+	factor, lasts  float64 // of the throughput; lasts is 0 if it stays
+	keeps, restore float64 // the new retention, and when it ends, or 0
+}
+
+func drawHiddenCluster(r *rand.Rand) hiddenCluster {
+	c := hiddenCluster{brokers: oneOfThese(r, 6, 9), used: float64(10 + r.IntN(80)), main: 0.2 + 0.6*r.Float64(), knowsThroughput: r.IntN(2) == 0}
+	c.racks, c.survives, c.growth = r.IntN(2) == 0, r.IntN(3) == 0, oneOfThese(r, 0, 0, 6.0)
+	c.factor, c.keeps = oneOfThese(r, 1, 1.5, 2, 3), oneOfThese(r, 1, 2, 3, 7.0)
+	if r.IntN(4) == 0 {
+		c.sizeLimit = c.used * oneOfThese(r, 1, 1.2)
+	}
+	if c.factor > 1 && r.IntN(2) == 0 {
+		c.lasts = oneOfThese(r, 2.0, 4)
+	}
+	if c.lasts > 0 && c.keeps < 7 && r.IntN(3) > 0 {
+		c.restore = c.lasts + c.keeps
+	}
+	return c
+}
+
+func (c hiddenCluster) String() string {
+	words := []string{fmt.Sprintf("compare brokers=%d disk=2TB replicas=3 retention=7d disk.used=%g%%", c.brokers, c.used)}
+	add := func(isWanted bool, format string, args ...any) {
+		if isWanted {
+			words = append(words, fmt.Sprintf(format, args...))
+		}
+	}
+	add(c.growth == 0, "today=steady-state")
+	add(c.growth > 0, "disk.growth=%.0fMB/day", c.growth*20_000/365)
+	add(c.knowsThroughput, "throughput=%.0fGB/day", c.used*c.main*20*float64(c.brokers)/3/7)
+	add(c.sizeLimit > 0, "partitions=%d retention.bytes=%.0fGB", 4*c.brokers, c.sizeLimit*20/12)
+	add(c.racks, "racks=3")
+	add(c.survives, "survive=broker")
+	add(true, "--with retention=%gd", c.keeps)
+	add(c.factor > 1, "throughput=%gx", c.factor)
+	add(c.lasts > 0, "for=%gd in=0", c.lasts)
+	add(c.restore > 0, "restore=%gd", c.restore)
+	return strings.Join(words, " ")
+}
+
+// afterLoss returns the level of a survivor. With racks, only the rack of the lost broker takes its replicas.
+func (c hiddenCluster) afterLoss(level float64) float64 {
+	sharers := float64(c.brokers)
+	if c.racks {
+		sharers /= 3
+	}
+	if c.survives {
+		return level * sharers / (sharers - 1)
+	}
+	return level
+}
+
+// level returns the highest usage after the first retention check, if some share of the used space has the typed settings.
+func (c hiddenCluster) level(main float64) (most float64) {
+	written := func(from, to float64) float64 {
+		ends := to
+		if c.lasts > 0 {
+			ends = min(to, c.lasts)
+		}
+		return c.used / 7 * (to - from + (c.factor-1)*max(ends-max(from, 0), 0))
+	}
+	for day := 0.0; day < 20; day += 0.25 {
+		oldest := day - c.keeps
+		if c.restore > 0 && day > c.restore {
+			oldest = max(c.restore-c.keeps, day-7)
+		}
+		typed := main * written(oldest, day)
+		if c.sizeLimit > 0 {
+			typed = min(typed, c.sizeLimit)
+		}
+		most = max(most, typed+(1-main)*written(day-7, day)+c.growth*day/365)
+		if day == 19.75 {
+			most = max(most, typed+(1-main)*written(day-7, day)+c.growth)
+		}
+	}
+	return c.afterLoss(most)
+}
+
+// drawHiddenWhere returns the first draw of a seed that is wanted.
+func drawHiddenWhere(seed uint64, isWanted func(hiddenCluster) bool) hiddenCluster {
+	for r := rand.New(rand.NewPCG(seed, 212)); ; {
+		if c := drawHiddenCluster(r); isWanted(c) {
+			return c
+		}
+	}
+}
+
+func TestNoAllClearIfHiddenDataPassesTheLimit(t *testing.T) {
+	t.Parallel()
+	features := []func(hiddenCluster) bool{
+		func(c hiddenCluster) bool { return c.racks && c.survives },
+		func(c hiddenCluster) bool { return !c.racks && c.survives },
+		func(c hiddenCluster) bool { return c.growth > 0 },
+		func(c hiddenCluster) bool { return c.sizeLimit > 0 && c.keeps == 7 },
+		func(c hiddenCluster) bool { return c.restore > 0 },
+		func(c hiddenCluster) bool { return c.knowsThroughput && c.factor > 1 },
+	}
+	for seed := range testsize.Pick(1, 4) * len(features) {
+		c := drawHiddenWhere(uint64(seed), func(c hiddenCluster) bool {
+			return features[seed%len(features)](c) && c.level(1) < 76 && c.level(c.main) > 83
+		})
+		b := briefOfLine(t, c.String())
+		assert.NotEqual(t, answer.StatusOK, b.Status, "it needs %.0f %%: %s\n%s", c.level(c.main), c, b.Headline)
+		if b.Status == answer.StatusUnknown {
+			assert.Len(t, anyCondition.FindAllString(b.Headline, -1), 1, "%s\n%s", c, b.Headline)
+		}
+	}
+}
+
+func TestAChangeWithRoomToSpareHasNoCondition(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(4, 16)) {
+		c := drawHiddenWhere(seed, func(c hiddenCluster) bool {
+			return math.Abs(c.afterLoss((c.used+c.growth)*c.factor)-64) < 8 && (c.factor > 1 || c.keeps < 7)
+		})
+		b := briefOfLine(t, c.String())
+		assert.NotRegexp(t, "Otherwise|at best", b.Headline+b.Cause, c.String())
+		if c.knowsThroughput && c.sizeLimit == c.used { // the logs are at a limit that their throughput cannot reach, whatever the change is
+			assert.Contains(t, plainSpaces(b.Headline), "if the unexplained data does not grow", c.String())
+			continue
+		}
+		assert.Equal(t, answer.StatusOK, b.Status, "%s\n%s", c, b.Headline)
+		assert.NotRegexp(t, anyCondition, b.Headline, c.String())
+	}
+}
+
+const steadyCluster = "compare brokers=6 disk=2TB replicas=3 retention=7d today=steady-state "
+
+// Each alarm is followed by its healthy twin.
+func TestWhatABoundDoubts(t *testing.T) {
+	t.Parallel()
+	const (
+		limited    = steadyCluster + "partitions=24 "
+		autoscaled = steadyCluster + "--service msk disk.max=10TB disk.used=55% --with retention=1d "
+		four       = "compare brokers=4 disk=2TB replicas=3 retention=7d today=steady-state "
+		growing    = "compare brokers=6 disk=4TB disk.used=40% retention=7d replicas=3 "
+	)
+	for _, c := range []struct{ line, status, says, neverSays string }{
+		{steadyCluster + "disk.used=60% throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `Otherwise, the fullest disk needs 10[2-4] %`, ""},
+		{steadyCluster + "disk.used=60% throughput=3.95MB/s partitions=48 --with retention=3d throughput=2x", "ok", "fits at 5", "Otherwise"},
+		{steadyCluster + "topic.size=7TB throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `needs (9[89]|10[01]) %`, ""},
+		{steadyCluster + "disk.used=60% --with compression.ratio=3:1 retention=12d", "unknown", "follows this change", ""},
+		{limited + "disk.used=60% retention.bytes=120GB --with throughput=2x", "unknown", `has this size limit.* needs 12[01] %`, ""},
+		{limited + "disk.used=60% retention.bytes=100GB --with throughput=2x", "unknown", `has this size limit.* needs 12[01] %`, ""},
+		{limited + "disk.used=30% retention.bytes=50GB --with throughput=2x", "ok", "", "Otherwise"},
+		{steadyCluster + "disk.used=70% --with min.cleanable.dirty.ratio=0.9", "unknown", "no compacted topics", "Unused"},
+		{steadyCluster + "disk.used=70% --with min.cleanable.dirty.ratio=0.2", "ok", "", "compacted topics"},
+		{steadyCluster + "disk.used=70% local.retention.ms=1d --with local.retention.ms=2d", "unknown", "no tiered topics", ""},
+		{steadyCluster + "disk.used=70% --with compression.type=uncompressed", "unknown", "compressed as well as today", ""},
+		{steadyCluster + "disk.used=70% --with min.insync.replicas=2", "ok", "", "Otherwise"},
+		{autoscaled + "throughput=6x", "unknown", `full after (39|4[01]) hours, because autoscaling is too slow`, ""},
+		{autoscaled + "throughput=1.2x", "ok", "", "too slow"},
+		{steadyCluster + "disk.used=45% racks=3 survive=broker --with retention=3d", "unknown", `at least (19|2[01]) % of the used space`, ""},
+		{steadyCluster + "disk.used=45% survive=broker --with retention=3d", "ok", "", "at least"},
+		{four + "disk.used=75%,56%,42%,55% --with survive=broker", "unknown", `fits at 76 %.* if topics cause the differences.* needs 94 %`, ""},
+		{four + "disk.used=55%,46%,42%,45% --with survive=broker", "ok", `fits at 63 %`, "Otherwise"},
+		{steadyCluster + "racks=3 disk.used=45%,40%,20%,20%,20%,20% --with survive=broker", "ok", "brokers 1 and 4 share a rack", ""},
+		{steadyCluster + "disk.used=60% --with brokers=9", "ok", "Assumed all used space can move", ""},
+		{steadyCluster + "disk.used=60% --with disk=3TB", "ok", "", "can move"},
+		{growing + "produce.growth=1%/month --with disk=6TB", "unknown", "if no topic is still filling up", "stopped growing"},
+		{growing + "--with disk=6TB", "unknown", "if today's usage has stopped growing", "filling up"},
+		{"compare brokers=5 disk=4TB disk.used=84%,61%,73%,48%,66% throughput=3MB/s replicas=3 retention=10d --with retention=6d", "ok", `frees about 3.1\d TB`, ""},
+		{"size brokers=3 disk=1TB disk.used=97%", "tight", "disk.growth=RATE", ""},
+	} {
+		screen := wordsOfScreen(t, c.line)
+		assert.Equal(t, c.status, briefOfLine(t, c.line).Status, c.line)
+		assert.Regexp(t, c.says, screen, c.line)
+		if c.neverSays != "" {
+			assert.NotRegexp(t, c.neverSays, screen, c.line)
+		}
+	}
+}
+
+// Topics with their own 7 days ignore the cut, and need 55 % × 15 ÷ 7 = 118 %.
+func TestACutKeepsItsConditionHoweverItEnds(t *testing.T) {
+	t.Parallel()
+	for _, end := range []string{"restore=6d", "steps=6d retention.ms=7d"} {
+		_, screen, _ := runIn(t, append(strings.Fields(steadyCluster+"disk.used=55% --with throughput=3x for=4d retention=3d"), end)...)
+		assert.Regexp(t, `below 80 % if at least \d+ % of the used space has this retention`, plainSpaces(screen), end)
+	}
+}
+
+func TestNoHintLeadsToAWrongAnswer(t *testing.T) {
+	t.Parallel()
+	const today = "compare brokers=6 disk=4TB disk.used=70% replicas=3 retention=7d today=steady-state "
+	refusalOf := func(line string) string {
+		exit, _, refusal := runIn(t, strings.Fields(line)...)
+		assert.Equal(t, exitBad, exit, line)
+		return plainSpaces(refusal)
+	}
+	_, backfill, _ := strings.Cut(refusalOf(today+"--with backfill=1.2TB"), "--with ")
+	assertLevel(t, 85, today+"--with backfill:partitions=24 "+backfill) // 1.2 TB × 3 ÷ 6 on top of 2.8 TB
+	for line, hint := range map[string]string{
+		"size throughput=10MB/s peak=3x peak.duration=2d":                                     "for=2d",
+		today + "--with throughput=3x peak.duration=2d":                                       "for=2d",
+		today + "disks=2 --with disks=3":                                                      "volumes",
+		today + "orders:throughput=3MB/s --with orders:retention=14d orders:retention.for=3d": "would replace the retention time",
+		today + "log.dirs=/a,/b --with disk=4x1TB":                                            "add_dir=PATH.* disk=4TB",
+	} {
+		assert.Regexp(t, hint, refusalOf(line), line)
+	}
+	runWords(t, "size throughput=10MB/s peak=3x peak.duration=4h retention.for=3d")
+	runWords(t, "compare brokers=3 disk=4x500GB log.dirs=/a,/b disk.used=50% --with disk=4x1TB")
+}
