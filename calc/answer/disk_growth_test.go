@@ -101,6 +101,10 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 				status = "unknown"
 				assert.Regexp(t, `(below 80 % for 1 year.*, if at least \d+ % of the|fits at (7\d|80) % for 1 year.*, if all) used space has this retention`, b.Headline)
 			}
+			if strings.HasPrefix(settings[0], "topic.produce=0.") { // the change needs the space that less throughput frees
+				status = "unknown"
+				assert.Contains(t, strings.Join(strings.Fields(b.Headline), " "), "used space follows this change")
+			}
 			assert.Equal(t, status, b.Status, "%s --with %s %s", today, changes, settings)
 		}
 		fixes := change(t, today, changes).Fixes
