@@ -47,10 +47,13 @@ func (c Currency) HasDecimalPoint() bool {
 	return slices.Contains([]string{"USD", "GBP", "JPY", "CNY", "RMB", "INR", "KRW", "AUD", "A$", "¥", "円", "元", "₹", "₩"}, c.code()) //text:no
 }
 
+// PerHour ends the value of an hourly price.
+const PerHour = "/h"
+
 // CurrencyOf returns the currency of a price.
 func CurrencyOf(text string) Currency {
 	text, _ = CutRemark(PlainPrice(text))
-	_, currency := CutCurrency(text)
+	_, currency := CutCurrency(strings.TrimSuffix(text, PerHour))
 	return currency
 }
 

@@ -14,10 +14,14 @@ import (
 // Scale is a price of 1.
 const Scale = 1_000_000_000
 
+// HoursPerMonth is a twelfth of a year, as cloud providers count it.
+const HoursPerMonth = 730
+
 // Prices are what a user pays per month. A zero price is not set.
 type Prices struct {
 	PerGiB    int64 // of disk
 	PerBroker int64 // without its disks
+	Hourly    int64 // the price per hour that PerBroker was specified as, or 0
 	Currency  figure.Currency
 }
 

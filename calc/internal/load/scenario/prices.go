@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/goal"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/units"
@@ -21,13 +23,20 @@ func (g *Goals) setPrice(p core.Pair) *units.FieldError {
 	if p.Key == goal.BrokerPrice {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
-	number, currency := figure.CutCurrency(p.Value)
+	amount, isHourly := strings.CutSuffix(p.Value, figure.PerHour)
+	number, currency := figure.CutCurrency(amount)
 	if currency.Differs(figure.Dollars) && p.Key == goal.Price { // a GiB costs thousands of VND
 		most, hint = 100_000, "use a number above 0 and up to 100,000"
 	}
 	price, err := units.ParseScaled(number, money.Scale, false)
-	if err != nil || price == 0 || price > most*money.Scale {
+	if err != nil || price == 0 || price > most*money.Scale || isHourly && p.Key != goal.BrokerPrice {
 		return invalid(p, "is not a valid price", hint)
+	}
+	if p.Key == goal.BrokerPrice {
+		g.Prices.Hourly = 0
+	}
+	if isHourly {
+		g.Prices.Hourly, price = price, intmath.Mul(money.OfCount(money.HoursPerMonth, price), money.Scale/100)
 	}
 	*field = price
 	g.Prices.Currency = cmp.Or(g.Prices.Currency, currency)
@@ -43,7 +52,7 @@ func (s *Scenario) checkPrices() {
 		s.InvalidGoals = append(s.InvalidGoals, invalid(core.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
 	}
-	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice {
+	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice && s.Goals.Prices.Hourly == 0 {
 		typed := valueOf(s.Settings, goal.BrokerPrice)
 		s.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file reads a price as price lists write it, and converts it to a month of one broker or of one GiB.
+// This file reads a price as price lists write it, and converts it to a month of one broker or of one GiB. A broker's hourly price stays one.
 
 // priceBasis is a kind of unit that a price is for.
 type priceBasis int
@@ -33,15 +33,12 @@ type priceUnit struct {
 	num, den int64
 }
 
-// hoursPerMonth is a twelfth of a year, as cloud providers count it.
-const hoursPerMonth = 730
-
 // priceUnits has the words in lower case. Providers bill a GB as a GiB.
 //
 //text:no
 var priceUnits = []priceUnit{
-	{"h hr hrs hour hours hourly", perPeriod, hoursPerMonth, 1},
-	{"d day daily", perPeriod, hoursPerMonth, 24},
+	{"h hr hrs hour hours hourly", perPeriod, money.HoursPerMonth, 1},
+	{"d day daily", perPeriod, money.HoursPerMonth, 24},
 	{"mo mth month monthly", perPeriod, 1, 1},
 	{"y yr year yearly annual annually annum p.a", perPeriod, 1, 12},
 	{"gb gib", perSize, 1, 1},
@@ -92,7 +89,7 @@ func (f Field) readPrice(text string) (Reading, *units.FieldError) {
 	if problem != nil {
 		return Reading{}, problem.At("", text)
 	}
-	isHourly := scale.num == hoursPerMonth && scale.den == 1
+	isHourly := scale.num == money.HoursPerMonth && scale.den == 1
 	number, both := ungrouped(number, currency, isHourly)
 	if both != nil {
 		for i := range both {
@@ -109,6 +106,9 @@ func (f Field) readPrice(text string) (Reading, *units.FieldError) {
 	}
 	if remark != "" && r.Doubt == "" {
 		r.Doubt = fmt.Sprintf("read as %s per month; the remark in parentheses is not used", r.Value)
+	}
+	if hourly, problem := f.readFigure(number); problem == nil && isHourly && f.Key == goal.BrokerPrice {
+		r.Value = currency.Setting(hourly.Value) + figure.PerHour
 	}
 	return r, nil
 }

@@ -10,8 +10,8 @@ import (
 func TestAPriceIsReadWithItsUnits(t *testing.T) {
 	for typed, want := range map[string]string{
 		"broker.price=400": "400", "broker.price=400USD": "400USD", "broker.price=153USD/month": "153USD", "broker.price=400 USD per month": "400USD",
-		"broker.price=0.21USD/h": "153.3USD", "broker.price=0.21USD (hourly)": "153.3USD", "broker.price=$1.632/h": "$1191.36",
-		"broker.price=1,632EUR/h": "1191.36EUR", "broker.price=4800USD (per year)": "400USD", "broker.price=5000/year": "416.67",
+		"broker.price=0.21USD/h": "0.21USD/h", "broker.price=0.21USD (hourly)": "0.21USD/h", "broker.price=$1.632/h": "$1.632/h",
+		"broker.price=1,632EUR/h": "1.632EUR/h", "broker.price=0,35 CHF per hour": "0.35CHF/h", "broker.price=4800USD (per year)": "400USD", "broker.price=5000/year": "416.67",
 		"broker.price=$1,200": "$1200", "broker.price=15,000JPY": "15000JPY", "broker.price=1.200,50 €": "1200.50€", "broker.price=1 200 €": "1200€",
 		"broker.price=400\u00a0€": "400€", "broker.price=1\u202f200\u00a0zł": "1200zł", "broker.price=1.2EUR": "1.2EUR",
 		"disk.price=$0.10/GB-month": "$0.10", "disk.price=0.10USD/GB": "0.10USD", "disk.price=80USD (per TB)": "0.078125USD",

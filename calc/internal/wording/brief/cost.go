@@ -3,6 +3,7 @@ package brief
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
@@ -74,7 +75,11 @@ func (c Cost) amounts() string {
 func (c Cost) calculation() string {
 	terms := []string{fmt.Sprintf("%s × %s", money.GiB(c.Disks), money.Price(c.PerGiB, c.Currency))}
 	if c.PerBroker > 0 && c.Brokers > 0 {
-		terms = append(terms, fmt.Sprintf("%s × %s", textfmt.Count(c.Brokers, "broker", "brokers"), money.Price(c.PerBroker, c.Currency)))
+		each := money.Price(c.PerBroker, c.Currency)
+		if c.Hourly > 0 {
+			each = fmt.Sprintf("%s × %d h", money.Price(c.Hourly, c.Currency), money.HoursPerMonth)
+		}
+		terms = append(terms, fmt.Sprintf("%s × %s", textfmt.Count(c.Brokers, "broker", "brokers"), each))
 	}
 	if c.RemoteBytes > 0 {
 		terms = append(terms, fmt.Sprintf("%s of remote storage × %s", money.GiB(c.RemoteBytes), money.Price(c.RemotePerGiB, c.Currency)))
@@ -154,6 +159,14 @@ func (d *Draft) Cost() Cost {
 		return cost
 	}
 	return d.SolvedCost
+}
+
+// CauseIsCost reports whether the sentences below the headline only state the cost.
+func (b *Brief) CauseIsCost() bool {
+	saysMore := func(p Part) bool {
+		return p != nil && !is[Cost](p) && !is[yearlyCost](p) && b.Words().Sentences(p) != ""
+	}
+	return b.Cause != "" && !slices.ContainsFunc(slices.Concat(b.causes, b.nextLines()), saysMore)
 }
 
 // Outlay returns the sentences about the data that a change copies, and about its cost. It is "" outside a comparison.
