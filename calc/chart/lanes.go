@@ -52,7 +52,7 @@ func TextWidth(words report.Words) float64 { return textWidth(words, labelSize) 
 
 // SVG draws the labels of a plot that has at least some width.
 func (l LabelLanes) SVG(width float64) string {
-	const betweenNeighbours, betweenNames = 10, 3
+	const betweenNeighbours, betweenNames, aroundWrapped = 10, 3, 11
 	var w writer
 	along := func(label Label, lines []report.Words) (at, size float64) {
 		return label.X * width / 100, widthOf(lines) + betweenNeighbours
@@ -66,6 +66,9 @@ func (l LabelLanes) SVG(width float64) string {
 	}
 	wrapped := func(label Label, form int) []report.Words { return label.wrapped(form, l.Room-leaderLength) }
 	down := func(label Label, lines []report.Words) (at, size float64) {
+		if len(lines) > 1 { // its lines must be nearer to each other than to a neighbour
+			return label.Y, height(lines, labelLeading) + aroundWrapped
+		}
 		return label.Y, height(lines, labelLeading) + betweenNames
 	}
 	top := 0.0

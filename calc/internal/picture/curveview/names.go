@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
@@ -27,11 +28,8 @@ func (o *outlook) markLines() {
 	}
 	names := o.ceilingNames()
 	if o.FullLater != "" {
-		later := fmt.Sprintf("%s after %s", cmp.Or(o.Action, "Full"), o.FullLater)
-		o.say(later)
-		if o.isResized() {
-			names = []string{format.SpellOut(later)}
-		} else {
+		o.say(o.fullLater())
+		if !o.datesChangedCurve() {
 			names = slices.Insert(names, 0, fmt.Sprintf("%s, after %s", names[0], format.SpellOut(o.FullLater)))
 		}
 	}
@@ -53,6 +51,16 @@ func (o *outlook) markLines() {
 	if o.Today.Size != size {
 		today(o.Today.Size, fmt.Sprintf("Today's maximum: %s", format.Disk(o.units, o.Today.Size)), "Old maximum")
 	}
+}
+
+func (o *outlook) fullLater() string {
+	return fmt.Sprintf("%s after %s", cmp.Or(o.Action, "Full"), o.FullLater)
+}
+
+// datesChangedCurve reports whether a date beyond the axis is only that of the change, so that it stands with the name of its curve. After a
+// peak on the same disks, the curves may be one again.
+func (o *outlook) datesChangedCurve() bool {
+	return o.FullLater != "" && o.IsChange && !o.isTimeless() && (o.isResized() || o.peakAt() == 0)
 }
 
 // isResized reports whether the top line stands for two sizes, today's and the changed one.
@@ -131,12 +139,19 @@ func (o *outlook) nameCurves() {
 	case !o.IsChange && words == "":
 	case !o.IsChange:
 		o.mark(name, "", textfmt.Capital(words))
+	case o.datesChangedCurve():
+		later := format.SpellOut(fmt.Sprintf("%s after %s", strings.ToLower(cmp.Or(o.Action, "Full")), o.FullLater))
+		forms := []string{fmt.Sprintf("With it: %s", later)}
+		if words != "" {
+			forms = slices.Insert(forms, 0, fmt.Sprintf("With it: %s; %s", words, later))
+		}
+		o.mark(name, "", forms...)
 	case words == "" && o.FullAt == units.Never && o.LoadPeak == 0 && o.noteOfRow(1) != "":
 		o.mark(name, "", fmt.Sprintf("With the change: %s", o.noteOfRow(1)), fmt.Sprintf("With it: %s", o.noteOfRow(1)), "With it")
 	case words == "":
 		o.mark(name, "", "With the change", "With it")
 	default:
-		o.mark(name, "", fmt.Sprintf("With the change: %s", words), textfmt.Capital(words))
+		o.mark(name, "", fmt.Sprintf("With the change: %s", words), fmt.Sprintf("With it: %s", words), textfmt.Capital(words))
 	}
 	names := []string{"Without it"}
 	if note := o.deadline(); note != "" {
