@@ -25,15 +25,12 @@ func (b *builder) addFirstNote() {
 	b.Note = plain(oneLine(note + " " + strings.TrimPrefix(b.Note.String(), said.Reading))) // the cause includes that
 }
 
-// addAside starts the caption with a result that a command prints below its headline, and that the drawing lacks. Without it, a field
+// addAside starts the caption with a result that the headline and the drawing lack. Without it, a field
 // such as the retention time of a tiered topic would seem to change nothing.
 func (b *builder) addAside() {
-	if !b.verbatim {
-		return
-	}
 	b.aside = b.remoteStorage
-	if age := b.answer.AgeHeadline(); age != "" {
-		b.aside = age + "."
+	if b.verbatim && b.answer.AgeHeadline() != "" {
+		b.aside = b.answer.AgeHeadline() + "."
 	}
 	if b.aside != "" {
 		b.Note = append(svgtext.StrongFigures(b.aside), plain(" "+b.Note.String())...)

@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -8,10 +9,13 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/fields"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/picture/diskview"
 	"github.com/partsize/partsize/calc/internal/picture/logview"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -111,7 +115,10 @@ func (f *Figure) placement(p Placement, card int) Placement {
 	return p
 }
 
-// label returns the text before the values. code formats a key.
+//text:yes
+var durationLabels = map[string]string{planfile.DurationKey: "Duration of the load", planfile.StartKey: "Start of the load"}
+
+// label returns the text before the values. code formats the key of a Kafka config. Any other setting is named in words.
 func (f *Figure) label(code func(key string) string) string {
 	switch f.key {
 	case link.At:
@@ -123,7 +130,11 @@ func (f *Figure) label(code func(key string) string) string {
 	if row, _, known := core.SettingOf(field.Key); known && field.Topic != "" { // TOPIC:KEY is no name that readers know from Kafka
 		return escapeMarkdown(fmt.Sprintf("%s (%s)", row.Label, oneLine(textfmt.Clip(field.Topic, 40))))
 	}
-	return code(oneLine(f.key))
+	if row, _, known := core.SettingOf(field.Key); known && !row.Own {
+		return code(oneLine(f.key))
+	}
+	words := cmp.Or(durationLabels[field.Key], brief.SettingInWords(names.WithTopic(field.Topic, field.Key)))
+	return escapeMarkdown(oneLine(textfmt.Capital(words)))
 }
 
 // Markdown returns one paragraph: the first picture, and a line for each value, with a link to its picture and its headline. The

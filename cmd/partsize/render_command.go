@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"flag"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -120,6 +121,9 @@ func warningsOf(f *card.Figure) (warnings []string) {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}
+		}
+		for _, name := range c.IdleFields() {
+			warnings = append(warnings, fmt.Sprintf("fields: no other value of %s changes the card; remove it", name))
 		}
 	}
 	return warnings
