@@ -182,12 +182,16 @@ type OldRecord struct {
 	Retention units.Millis
 	Written   bool // its throughput is known, so the partition is not idle
 	Busy      bool // Retention is so short that a pause between two writes can empty the partition
+	IfQuieter bool // Age is slightly above Most, so a segment must have filled more slowly than at the specified throughput
 }
 
 // Phrase returns words such as "6-day-old records are normal: these settings keep records for up to 8 d".
 func (o OldRecord) Phrase(w brief.Words) brief.Phrase {
 	if o.Busy {
 		return w.Say("%s in the active segment only if writes never pause for %s", brief.NormalAge(o.Age), o.Retention)
+	}
+	if o.IfQuieter {
+		return w.Say("%s at a slightly lower throughput; at this one, records stay for up to %s", brief.NormalAge(o.Age), about(o.Most))
 	}
 	if o.Most == 0 {
 		return w.Join(": ", brief.NormalAge(o.Age), o.Delay)
@@ -207,7 +211,11 @@ func (o OldRecord) sum(w brief.Words) brief.Phrase {
 func (o OldRecord) Explain(w brief.Words) Explanation {
 	e := Explanation{Causes: append([]brief.Part{o.sum(w)}, o.Delay.explain(w)...), Tells: "for the disk usage", OrSize: true}
 	if o.Delay.Kind == outcome.WholeSegments && o.Most > 0 {
-		e.Causes = []brief.Part{o.sum(w), w.Say("Kafka deletes only whole segments, which roll at segment.bytes or segment.ms")}
+		rolls := w.Say("Kafka deletes only whole segments, which roll at segment.bytes or segment.ms")
+		if o.Delay.Key == "segment.index.bytes" {
+			rolls = w.Say("Kafka deletes only whole segments, and these roll when an index is full (segment.index.bytes)")
+		}
+		e.Causes = []brief.Part{o.sum(w), rolls}
 		if !o.Written {
 			e.Causes = append(e.Causes, emptied(w, o.Retention))
 		}
