@@ -22,6 +22,9 @@ func OnlyLostReplicas(generated, disk units.Bytes, units format.Units) brief.Ent
 	return brief.Entry{Rank: brief.Detail, Says: brief.Text(text)}
 }
 
+// OverfillsRoomForLoss is [OnlyLostReplicas] for a solved size without room for a lost broker.
+const OverfillsRoomForLoss = "After a lost broker, move only the lost replicas. kafka-reassign-partitions.sh --generate moves all, which would overfill even a disk with room for the lost ones."
+
 // ReturnDecides names the case behind a figure for which [usage.Fullest.Returned] is true.
 const ReturnDecides = "The worst case is a broker that returns with empty disks. Kafka then fills its log directories unevenly."
 

@@ -48,7 +48,11 @@ func (s *solver) addPlacementNotes(d *brief.Draft, r *Solution, a *attempt) {
 		if s.target == Disk { // the disk that has room for the lost replicas
 			fullest.Size = s.units.Up(max(fullest.Size, s.smallestDisk(a, fullest.Scaled)/a.dirsOf(fullest.Broker)))
 		}
-		if fullest.Peak < fullest.Size && plan.DirBytes >= fullest.Size {
+		switch {
+		case fullest.Peak >= fullest.Size || plan.DirBytes < fullest.Size:
+		case s.target == Disk: // that size is no answer, so it is not named
+			d.Say(brief.Detail, fit.OverfillsRoomForLoss)
+		default:
 			d.Add(fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, s.units))
 		}
 	}
