@@ -34,7 +34,7 @@
       "old older oldest", "throughput rate traffic ingress",
       "not never cannot", "full fill", "disk drive volume", "lower reduce decrease shorten shrink", "raise increase extend",
       "calculate calculation calculator estimate", "compact compaction", "compress compression", "broker node", "need require requirement",
-      "balance rebalance", "uneven unevenly unbalanced imbalance", "directory dir folder", "config configuration configure", "keep kept retain",
+      "balance rebalance", "uneven unevenly unbalanced imbalance", "directory dir folder", "config configuration configure", "keep kept retain", "load sale",
     ].flatMap((group) => group.split(" ").map((word, _, [first]) => [stem(word), stem(first)])),
   );
   const form = /** @type {HTMLFormElement} */ (document.querySelector(".manual-search"));
