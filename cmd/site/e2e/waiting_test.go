@@ -61,7 +61,7 @@ func TestTheVerdictComesBeforeItsFixes(t *testing.T) {
 	detail(t)
 	for _, width := range []int64{390, 1366} {
 		t.Run(fmt.Sprint(width), func(t *testing.T) {
-			p := newTab(t).resize(width, 844).beforeLoad(trackWorkers + `window.print = () => { window.printed = Boolean(document.querySelector("#fixes")); };`).
+			p := newTab(t).resize(width, 844).beforeLoad(trackWorkers).
 				load(serve(t).url + fitsLink + "&topic.produce=10MB/s&retention.ms=7d&partitions=24&brokers=6&disk=8TB")
 			p.run(`window.pausesAt = "plan-fixes"; document.documentElement.style.overflowAnchor = "none"`)
 			p.typeOver(field("disk"), "2")
@@ -72,7 +72,6 @@ func TestTheVerdictComesBeforeItsFixes(t *testing.T) {
 			p.activate("#export")
 			p.until(`$("#export-report[aria-disabled=true]")`)
 			p.run(`$("#export-menu").hidePopover()`)
-			p.activate("#print")
 			p.focus(field("disk"))
 			const places = `[$("#sentence .title").getBoundingClientRect().top + scrollY, $("#f-disk").getBoundingClientRect().top]`
 			before := eval[[]float64](p, places)
@@ -80,7 +79,6 @@ func TestTheVerdictComesBeforeItsFixes(t *testing.T) {
 			p.run(`resumeWorkers()`)
 			p.waitFor("#fixes")
 			assert.InDeltaSlice(t, before, eval[[]float64](p, places), 1, "the headline and the field stay in place")
-			p.wait(`window.printed`)
 			assert.Zero(t, p.count("#unfinished"))
 		})
 	}

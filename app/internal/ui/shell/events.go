@@ -18,7 +18,6 @@ const (
 	actUndo   = "undo"
 	actRedo   = "redo"
 	actTheme  = "theme"
-	actPrint  = "print"
 	actUpdate = "update"
 )
 
@@ -153,7 +152,6 @@ func (sh *Shell) handle(e ui.Event) {
 		field := e.DOM.Get("target").Call("closest", ".field")
 		sh.AfterRender(func() { browser.ShowPopover("help", field) })
 	case view.ActStop:
-		sh.printing = false
 		sh.Stop()
 	case view.ActResume:
 		sh.Resume()
@@ -167,8 +165,6 @@ func (sh *Shell) handle(e ui.Event) {
 		sh.Redo()
 	case actTheme:
 		browser.SetTheme(e.Value)
-	case actPrint:
-		sh.printing = true
 	case actUpdate:
 		browser.Update()
 	case actSkip:

@@ -53,7 +53,6 @@ func (sh *Shell) header() ui.Node {
 			inView(ui.IconButton(".icon#undo", "↶", view.Action{Label: "Undo", Act: actUndo}, "disabled", ui.If(!sh.CanUndo(), "true"))),
 			inView(ui.IconButton(".icon#redo", "↷", view.Action{Label: "Redo", Act: actRedo}, "disabled", ui.If(!sh.CanRedo(), "true"))),
 			ui.IconButton(".icon#theme", "◐", theme),
-			ui.When(sh.ShowsPlan(), inView(ui.Button("#print", view.Action{Label: "Print", Act: actPrint}))),
 			inView(export.Button("disabled", isEmpty)),
 			inView(ui.Button("#share", view.Action{Label: "Share…", Act: share.ActOpen}, "aria-haspopup", "dialog", "disabled", isEmpty))))
 }
