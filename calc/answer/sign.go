@@ -18,7 +18,7 @@ func (a *Answer) Sign() string {
 		return ""
 	case b.Status == StatusFails:
 		return StatusFails
-	case len(b.Shortened) > 0 || b.Tried != nil && b.Tried.Loss != "":
+	case len(b.Shortened) > 0 || b.Tried != nil && b.Tried.Loss != "" || b.Status == StatusOK && a.brief().NeedsNewTopic():
 		return StatusTight
 	case b.Status == StatusUnknown && slices.ContainsFunc(b.Bars, isAboveLimit): // that was measured, whatever else is missing
 		return StatusTight
@@ -27,3 +27,6 @@ func (a *Answer) Sign() string {
 	}
 	return b.Status
 }
+
+// CauseIsCost reports whether [Brief.Cause] only states the cost, so that it needs no warning sign.
+func (a *Answer) CauseIsCost() bool { return a.brief().CauseIsCost() }

@@ -127,6 +127,11 @@ func (p polling) Err() error {
 // load returns the scenario of a link, and a context that ends when the request is canceled.
 func (j *job) load(settings, options link.Pairs) (context.Context, *answer.Scenario) {
 	ctx, progress := j.context()
+	for _, p := range settings {
+		if view.IsInstanceOption(p.Key) { // it is tried
+			settings, options = settings.Without(p.Key), options.With(p.Key, p.Value)
+		}
+	}
 	return ctx, answer.LoadLink(settings, options, progress)
 }
 

@@ -92,7 +92,7 @@ func TestTryTheFixOfTheMetadata(t *testing.T) {
 	require.True(t, p.TryFix(link.Decode(get(p, view.MetadataPanel).Brief.Fixes[0].Value)))
 	log := get(p, view.LogPanel)
 	assert.Equal(t, "15 d 2 h", figureText(log.Today, "risk"))
-	assert.Equal(t, "as today", figureText(log.Try.Figures, "risk"))
+	assert.Equal(t, "never for new segments", figureText(log.Try.Figures, "risk"))
 	assert.Regexp(t, `(?ms)^kafka-configs.sh .*--entity-name __remote_log_metadata .*retention.ms=2764800000`, log.Try.Command.Text)
 	assert.False(t, log.Try.LosesData)
 	assert.Contains(t, get(p, view.FramePanel).Parts[view.PartTry], "at risk")

@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file tells what the user has typed in the log of a plan's topic from the plan's own values.
@@ -135,8 +134,7 @@ func isMalformed(p view.Pair) bool {
 	case p.Value == "" || e.isTried && p.Value == triedUnset:
 		return false
 	case !IsSetting(e.key):
-		_, isOption := provider.OptionOf(e.key)
-		return isOption && view.InstanceOf(nil).Set(e.key, p.Value) != nil
+		return view.IsInstanceOption(e.key) && view.InstanceOf(nil).Set(e.key, p.Value) != nil
 	}
 	return SettingProblem(e.key, p.Value)+UnitProblem(e.key, p.Value) != ""
 }

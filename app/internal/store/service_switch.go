@@ -67,6 +67,7 @@ func (s *Store) runPartitionOn(service, servicePlan string) {
 	const disk = "disk"
 	state, aside := s.State, s.aside
 	state.Options, aside = aside.switchService(s.Options, service, servicePlan)
+	state = state.With(link.Try, link.Encode(withoutInstanceOptions(s.Tried())))
 	hasDisks := func(options view.Pairs) bool { return view.ServiceOf(options).Scope != view.ReservedStorage }
 	switch had, has := hasDisks(s.Options), hasDisks(state.Options); {
 	case had && !has:

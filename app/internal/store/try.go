@@ -24,7 +24,7 @@ func (s *Store) SetTry(key, value string) {
 }
 
 // TryFix tries the settings of a fix in place of the current trial, or ends the trial if it is that fix already. It
-// reports false, and does nothing, for a fix that changes more than the main topic's settings.
+// reports false, and does nothing, for a fix that changes another topic.
 func (s *Store) TryFix(fix view.Pairs) bool {
 	changes, ok := s.changesOf(fix)
 	if ok && s.IsTried(fix) {
@@ -45,11 +45,17 @@ func (s *Store) IsTried(fix view.Pairs) bool {
 // changesOf returns a fix as changes to try. Those keep today's throughput, so the fix need not restate a measured size as one.
 func (s *Store) changesOf(fix view.Pairs) (changes view.Pairs, ok bool) {
 	today := link.State{Settings: s.Settings, Options: s.Options.Only(link.MoreTopics, link.ServiceTopics, link.TieredTopics)}
-	fixed := Applied(today, fix)
+	ofTopics := withoutInstanceOptions(fix)
+	fixed := Applied(today, ofTopics)
 	if changes = differences(today.Entered(), fixed.Entered()); view.HasSize(s.Pairs()) {
 		changes = changes.Without(volumeKeys...)
 	}
+	changes = append(changes, fix.Without(keysOf(ofTopics)...)...)
 	return changes, len(changes) > 0 && slices.Equal(today.Options, fixed.Options)
+}
+
+func withoutInstanceOptions(changes view.Pairs) view.Pairs {
+	return slices.DeleteFunc(slices.Clone(changes), func(p view.Pair) bool { return view.IsInstanceOption(p.Key) })
 }
 
 func (s *Store) setTried(gesture string, changes view.Pairs) {
@@ -108,6 +114,8 @@ func (s *Store) validateTry() {
 	for _, p := range s.Tried() {
 		if WithUnit(p.Key, p.Value) != "" {
 			s.tryProblems = append(s.tryProblems, &units.FieldError{Key: p.Key, Problem: NeedsUnit(p.Key, p.Value)})
+		} else if view.IsInstanceOption(p.Key) {
+			s.tryProblems = append(s.tryProblems, core.Problems(view.InstanceOf(nil).Set(p.Key, p.Value))...)
 		}
 	}
 	if len(s.Tried()) > 0 && s.tryProblems == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file has the fields of the Partition tab for its service. They apply to Today and Try alike.
+// This file has the fields of the Partition tab for its service. They apply to Today and Try alike, unless a fix is tried for one.
 
 // mainOptions are always in view. Any other option is among the other settings, unless it has a value.
 var mainOptions = []string{"storage", "edition", view.MaxDiskKey}
@@ -31,6 +31,9 @@ func (p *Page) serviceFields() (main any, others []Node) {
 	}
 	var options []Node
 	for _, f := range p.OptionFields(p.edited) {
+		if slices.Contains(p.triedRows, f.Key) { // it has a row with both columns
+			continue
+		}
 		p.NoteProblem(f.Key, f.Problem)
 		if !slices.Contains(p.edited, f.Key) && f.Text != "" && !slices.Contains(p.entered, f.Key) {
 			p.entered = append(p.entered, f.Key)

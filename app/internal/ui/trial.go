@@ -155,7 +155,7 @@ type trial struct {
 // trialField draws a setting in both columns. A value that the user has not typed is a placeholder, so typing replaces it.
 func (p *Page) trialField(key string, canTry bool) Node {
 	tried := p.Tried().Only(key)
-	t := trial{Field: p.VolumeField(key), CanTry: p.Embed == nil && (canTry || slices.Contains(p.triedRows, key)), Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
+	t := trial{Field: p.fieldOfToday(key), CanTry: p.Embed == nil && (canTry || slices.Contains(p.triedRows, key)), Tried: tried.Get(key), TryProblem: p.TryProblem(key)}
 	p.NoteProblem(key, t.Problem)
 	t.Unset = len(tried) > 0 && t.Tried == ""
 	typed := p.Text(key) != ""
@@ -191,11 +191,20 @@ func (p *Page) trialField(key string, canTry bool) Node {
 	})
 }
 
+// fieldOfToday returns the field of a setting, or of an option of the service.
+func (p *Page) fieldOfToday(key string) view.Field {
+	if !view.IsInstanceOption(key) {
+		return p.VolumeField(key)
+	}
+	options := p.OptionFields([]string{key})
+	return p.withAssumedValue(options[slices.IndexFunc(options, func(f view.Field) bool { return f.Key == key })])
+}
+
 // handleTrial reacts to the fields of the column Try.
 func (p *Page) handleTrial(e Event) bool {
 	key, ok := strings.CutPrefix(e.Key, store.TryPrefix)
 	if ok && e.Act == ActKey {
-		e.Key, e.Value = key, cmp.Or(e.Value, p.Store.Field(key).Text)
+		e.Key, e.Value = key, cmp.Or(e.Value, p.Text(key), p.Store.Field(key).Text)
 		if value, steps := SteppedValue(e); steps {
 			p.SetTry(key, value)
 		}

@@ -15,7 +15,16 @@ func Button(selector string, a view.Action, attributes ...string) Node {
 	if !slices.Contains(attributes, "aria-label") && (a.Act == view.ActSet || a.Act == view.ActGo) && !strings.Contains(a.Label, a.Key) {
 		attributes = append(attributes, "aria-label", view.EscapeBidi(a.Label+", "+a.Key))
 	}
-	return El("button"+selector, Attrs{"type", "button", "data-act", a.Act, "data-key", a.Key, "data-value", a.Value}, Attrs(attributes), labelOf(a))
+	return El("button"+selector, attributesOf(a), Attrs(attributes), labelOf(a))
+}
+
+// NotedButton returns a button with a note below its label, unless that is "".
+func NotedButton(a view.Action, note string, attributes ...string) Node {
+	return El("button", attributesOf(a), Attrs(attributes), labelOf(a), Text("small", If(note != "", " "+note)))
+}
+
+func attributesOf(a view.Action) Attrs {
+	return Attrs{"type", "button", "data-act", a.Act, "data-key", a.Key, "data-value", a.Value}
 }
 
 func labelOf(a view.Action) any {

@@ -22,10 +22,11 @@ type Brief struct {
 	Bars     []Gauge
 	Causes   []Words // the main cause, and then the findings
 	// HasReading reports that the main cause says how the input was read, so it must follow any headline.
-	HasReading bool
-	Details    []Words  `json:",omitempty"` // findings that belong in a fold
-	Fixes      []Action // alternatives; one without an Act can only be read
-	Gaps       []Gap
+	HasReading  bool
+	CauseIsCost bool     `json:",omitempty"` // the main cause only states the cost, which is no warning
+	Details     []Words  `json:",omitempty"` // findings that belong in a fold
+	Fixes       []Action // alternatives; one without an Act can only be read
+	Gaps        []Gap
 	// AssumedOptions are the options of a service that the answer has assumed, such as its edition.
 	AssumedOptions Pairs `json:",omitempty"`
 }

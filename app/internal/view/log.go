@@ -80,8 +80,14 @@ const (
 func Tried(options Pairs) Pairs {
 	return slices.DeleteFunc(link.Decode(options.Get(link.Try)), func(p Pair) bool {
 		_, _, isSetting := core.SettingOf(p.Key)
-		return !isSetting
+		return !isSetting && !IsInstanceOption(p.Key)
 	})
+}
+
+// IsInstanceOption reports whether a key describes what was bought of a service, such as its storage. Try can change that too.
+func IsInstanceOption(key string) bool {
+	_, isOption := provider.OptionOf(key)
+	return isOption && link.IsOption(key) && key != link.Plan
 }
 
 // WithChanges returns settings with some of them replaced or unset.

@@ -84,9 +84,28 @@ func ServiceOf(options Pairs) Service {
 		s.Plans = append(s.Plans, Choice{plan.ID, plan.Name})
 	}
 	for _, o := range instance.Relevant() {
-		s.Options = append(s.Options, Field{Key: o.Key, Label: o.Label, Choices: Choices(o.Words...), Placeholder: cmp.Or(Pairs(instance.Plan().Options).Get(o.Key), o.Default)})
+		words, usual := o.Words, cmp.Or(Pairs(instance.Plan().Options).Get(o.Key), o.Default)
+		if sold := soldWith(instance, o.Key); sold != nil {
+			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !slices.Contains(sold, word) && word != options.Get(o.Key) })
+			if !slices.Contains(sold, usual) {
+				usual = sold[0]
+			}
+		}
+		s.Options = append(s.Options, Field{Key: o.Key, Label: o.Label, Choices: Choices(words...), Placeholder: usual})
 	}
 	return s
+}
+
+// soldWith returns the only values of an option that the plan of an instance is sold with, or nil.
+func soldWith(instance *provider.Request, key string) []string {
+	for _, rule := range instance.Service.Rules {
+		if rule.Bound != nil && rule.Bound.Key == key && rule.Bound.OneOf != nil && rule.If.Key == "" && slices.Contains(rule.Plans, instance.Plan().ID) {
+			if option, _ := provider.OptionOf(key); option.Words != nil && rule.Effect == provider.Refused {
+				return rule.Bound.OneOf
+			}
+		}
+	}
+	return nil
 }
 
 // IsCountRule reports whether the text of a partition count names a rule that chooses it.

@@ -168,8 +168,9 @@ func parseAddedDir(text string) (placement.DirSpec, *units.FieldError) {
 
 // NewReplicas says where the replicas go that are created on a broker after it has got a log directory, and those of [Edits.Later].
 type NewReplicas struct {
-	Paths   []PathCount // the added log directories first; nil if there is nothing to say
-	Brokers int
+	LastBroker int32       // the ID of the last one among Brokers
+	Paths      []PathCount // the added log directories first; nil if there is nothing to say
+	Brokers    int
 	// Next is the number of further replicas on each of these brokers that certainly go to an added log directory. It is 0 if the
 	// existing partitions are not known. MostNext is that of the broker with the most.
 	Next, MostNext int
@@ -215,6 +216,7 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 				k, n.Paths = len(n.Paths), append(n.Paths, PathCount{Path: d.Path, Added: isAdded})
 			}
 			n.Paths[k].Count += r.layout.created[i]
+			n.LastBroker = d.Broker
 			if isAdded {
 				inAdded[d.Broker] = max(inAdded[d.Broker], d.Replicas)
 			} else {

@@ -36,7 +36,7 @@ func TestTieredFromTheDefaults(t *testing.T) {
 	p.waitVerdict(atRisk)
 	p.waitText("#sentence", "unreadable")
 	p.click("#fixes " + metadataFix)
-	p.waitText("#risk-try", "as today")
+	p.waitText("#risk-try", "never for new segments")
 	p.waitFor("#sentence[data-verdict=ok]")
 	p.waitText("#apply .cmd", "--entity-name __remote_log_metadata --add-config retention.ms=777600000")
 }
@@ -57,7 +57,7 @@ func TestMetadataCheck(t *testing.T) {
 	p.waitFor("#m-remote-price-err")
 	assert.Equal(t, "cheap", p.value("#m-remote-price"))
 	p.click(metadataFix)
-	p.waitText("#risk-try", "as today")
+	p.waitText("#risk-try", "never for new segments")
 }
 
 func TestOutageIsEditedInAnEmbed(t *testing.T) {

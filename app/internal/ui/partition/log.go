@@ -96,7 +96,9 @@ func showsFixes(p *ui.Page, fixes []view.Action) bool {
 func offers(p *ui.Page, fixes []view.Action, stale bool) any {
 	switch {
 	case showsFixes(p, fixes):
-		return ui.Each(fixes, func(fix view.Action) ui.Node { return fixButton(p, fix, stale) })
+		return ui.Each(fixes, func(fix view.Action) ui.Node {
+			return fixButton(p, fix, stale, ui.If(fix.MayCost, fix.Effect))
+		})
 	case p.ValidTry() == "":
 		return ui.El("span.cap", "Enter a value under Try to compare it with today.")
 	}
@@ -105,16 +107,16 @@ func offers(p *ui.Page, fixes []view.Action, stale bool) any {
 	})
 }
 
-// fixButton disables the fix of a stale brief, which was verified for other input.
-func fixButton(p *ui.Page, fix view.Action, stale bool) ui.Node {
-	return ui.Button("", fix, "aria-pressed", ui.Bool(p.IsTried(link.Decode(fix.Value))), "aria-disabled", ui.If(stale, "true"),
-		"aria-label", view.EscapeBidi(fmt.Sprintf("Try %s", fix.Label)), "title", fix.Effect)
+// fixButton disables the fix of a stale brief, which was verified for other input. note follows its label, unless it is "".
+func fixButton(p *ui.Page, fix view.Action, stale bool, note string) ui.Node {
+	return ui.NotedButton(fix, note, "aria-pressed", ui.Bool(p.IsTried(link.Decode(fix.Value))), "aria-disabled", ui.If(stale, "true"),
+		"aria-label", view.EscapeBidi(strings.TrimSpace(fmt.Sprintf("Try %s %s", fix.Label, note))), "title", fix.Effect)
 }
 
 // fixRow draws the fixes below the headline, each with its effect and its caution.
 func fixRow(p *ui.Page, fixes []view.Action, stale bool) ui.Node {
 	return ui.El("div.plan-fixes", ui.El("div#fixes", ui.El("b.pill", "Try"), ui.El("ul", ui.Each(fixes, func(fix view.Action) ui.Node {
-		return ui.El("li.fix", fixButton(p, fix, stale), ui.Text("span", fix.Effect))
+		return ui.El("li.fix", fixButton(p, fix, stale, ""), ui.Text("span", fix.Effect))
 	}))))
 }
 

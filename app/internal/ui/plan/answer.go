@@ -94,7 +94,11 @@ func (v *View) fixes() ui.Node {
 	return ui.El("section.plan-fixes#findings", v.dimmed("Fixes and warnings"), ui.Attrs{"tabindex", ui.If(v.change != nil, "-1")}, v.ways(),
 		ui.When(v.change != nil, v.fixButtons()),
 		ui.Each(findings[:min(len(findings), shownFindings)], func(w view.Words) ui.Node {
-			return ui.El("div.warning", ui.Icon(view.Warning), ui.El("p", w))
+			level := view.Warning
+			if v.answer.CauseIsCost && slices.Equal(w, v.answer.Causes[0]) {
+				level = view.Info
+			}
+			return ui.El("div.warning", ui.Icon(level), ui.El("p", w))
 		}),
 		v.page.Advice("gaps", &view.Brief{Gaps: v.answer.Gaps}, v.outdated))
 }

@@ -1,6 +1,7 @@
 package format
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -128,6 +129,19 @@ func Share(part, whole units.Bytes) string {
 		permille = max(permille, 1010)
 	}
 	return Percent(permille)
+}
+
+// ShareBeside is [Share] with a decimal if it would round to a threshold, which is a percentage or 0. The decimal is on the true side of that.
+func ShareBeside(part, whole units.Bytes, threshold int64) string {
+	share := Share(part, whole)
+	if threshold == 0 || threshold >= 100 || share != Percent(10*threshold) {
+		return share
+	}
+	permille := intmath.MulDiv(int64(part), 1000, int64(whole))
+	if permille >= 10*threshold {
+		permille = intmath.MulDivUp(int64(part), 1000, int64(whole))
+	}
+	return fmt.Sprintf("%s %%", textfmt.Decimal(permille, 1))
 }
 
 // SizesOf returns the formatter for a simulation that has no scenario around it. given returns a setting as it was written.

@@ -129,7 +129,7 @@ func (a Amount) Phrase(w Words) Phrase {
 	if a.Size == 0 {
 		return w.Say("%s", a.Bytes)
 	}
-	return w.Say("%s (%s of %s)", format.Share(a.Bytes, a.Size), format.OnDisk(w.Units, a.Bytes, a.Size), format.Disk(w.Units, a.Size))
+	return w.Say("%s (%s of %s)", format.ShareBeside(a.Bytes, a.Size, w.threshold), format.OnDisk(w.Units, a.Bytes, a.Size), format.Disk(w.Units, a.Size))
 }
 
 // Basis says what kind of figure a usage is.

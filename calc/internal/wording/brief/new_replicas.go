@@ -11,6 +11,7 @@ import (
 type NewReplicas struct {
 	Dirs    []NewInDir // the added ones first
 	Brokers int
+	Broker  string // names the only one, if the cluster has others
 	// From Next to MostNext further partitions on each broker go to an added log directory.
 	Next, MostNext int
 }
@@ -51,7 +52,9 @@ func (n NewReplicas) Phrase(w Words) Phrase {
 		}
 		counts = append(counts, fmt.Sprintf("%s gets %d", d.Path, d.Count))
 	}
-	if n.Brokers == 1 {
+	if n.Broker != "" {
+		return w.Say("of %s on %s, %s", textfmt.Count(n.Total(), "new partition", "new partitions"), n.Broker, textfmt.And(counts))
+	} else if n.Brokers == 1 {
 		return w.Say("of %s, %s", textfmt.Count(n.Total(), "new partition", "new partitions"), textfmt.And(counts))
 	}
 	return w.Say("of %s on %d brokers, %s", textfmt.Count(n.Total(), "new replica", "new replicas"), n.Brokers, textfmt.And(counts))

@@ -136,6 +136,7 @@ type Words struct {
 	// showsDeadline reports that a bar has the [Deadline]. shownProviso is the condition of the headline's own date.
 	showsDeadline bool
 	shownProviso  usage.Proviso
+	threshold     int64 // the usage in percent at which the service acts, or 0
 }
 
 // Say is like [fmt.Sprintf]. Begin the message in lower case. For %s, it writes a [Part] in its words, a size or a throughput in
@@ -200,4 +201,4 @@ func (w Words) Sentences(parts ...Part) string {
 }
 
 // Words returns the writer for the draft's units.
-func (d *Draft) Words() Words { return Words{Units: d.Units} }
+func (d *Draft) Words() Words { return Words{Units: d.Units, threshold: d.Appendix.Ceiling.Percent} }

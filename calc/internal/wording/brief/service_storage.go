@@ -96,11 +96,15 @@ type Reserves struct {
 	Service     string
 	Each, Total units.Bytes
 	Before      units.Bytes // Total before a change, or 0
+	NowAccepts  bool        // the service accepts the topics only with that change
 }
 
 // Phrase returns the reservation of a partition and of the topic.
 func (r Reserves) Phrase(w Words) Phrase {
 	amount := w.Say("%s reserves %s per partition", r.Service, r.Each)
+	if r.NowAccepts {
+		amount = w.Say("with the change, %s accepts this input: it reserves %s per partition", r.Service, r.Each)
+	}
 	if r.Total != r.Each {
 		amount = w.Say("%s, and %s for the topic", amount, r.Total)
 	}

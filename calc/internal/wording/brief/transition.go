@@ -1,6 +1,8 @@
 package brief
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
@@ -117,4 +119,9 @@ type FewerPartitions struct{ Topics string }
 // Phrase returns the alert.
 func (f FewerPartitions) Phrase(w Words) Phrase {
 	return w.Say("Kafka cannot reduce the partitions of %s, so this needs a new topic", f.Topics)
+}
+
+// NeedsNewTopic reports whether the answer says [FewerPartitions].
+func (d *Draft) NeedsNewTopic() bool {
+	return slices.ContainsFunc(d.entries, func(e Entry) bool { return slices.ContainsFunc(e.Alerts, is[FewerPartitions]) })
 }

@@ -327,7 +327,7 @@ func (c *Service) TooFull(limit brief.Limit) bool {
 }
 
 // fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting. Those that
-// are not enough by themselves come last.
+// need a new topic follow, and those that are not enough by themselves come last.
 func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	tooFull := c.TooFull(d.Limit)
 	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
@@ -337,7 +337,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		return all
 	}
 	shared := all
-	var partial []brief.Fix
+	var ofNewTopic, partial []brief.Fix
 	for _, f := range c.Decides.Fixes {
 		hasKey := func(other brief.Fix) bool { return strings.HasPrefix(strings.Join(other.Settings, " "), f.Key+"=") }
 		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
@@ -355,7 +355,9 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 			}
 		}
 		if c.removesPartitions(f) {
-			note("only for a new topic")
+			if note("only for a new topic"); list == &all {
+				list = &ofNewTopic
+			}
 		}
 		if c.IsUnreached != nil && c.IsUnreached(f) {
 			fix.Change = effect.Effect{}
@@ -376,7 +378,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		brief.LosslessFirst(all)
 		brief.LosslessFirst(partial)
 	}
-	return append(all, partial...)
+	return slices.Concat(all, ofNewTopic, partial)
 }
 
 // removesPartitions reports whether a fix lowers the partition count of a topic that may exist, which Kafka cannot do. The fixes for a
