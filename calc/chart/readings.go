@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -26,7 +28,18 @@ const axisMonth = 365 * units.Day / 12
 func (p *outlookPlot) readings() string {
 	var all []reading
 	step := readingStep(p.End)
+	levels := map[units.Millis]units.Bytes{} // of the peaks, which may lie between two steps
+	for _, m := range p.Marks {
+		if m.Kind == Peak && 0 < m.At && m.At <= p.End {
+			levels[m.At] = m.Level
+		}
+	}
+	times := slices.Collect(maps.Keys(levels))
 	for at := units.Millis(0); at <= p.End; at += step {
+		times = append(times, at)
+	}
+	slices.Sort(times)
+	for _, at := range slices.Compact(times) {
 		x := p.pointOf(at, 0).x
 		read := func(c curve) (level units.Bytes, y float64) {
 			if c == nil || x > c[len(c)-1].x {
@@ -37,6 +50,9 @@ func (p *outlookPlot) readings() string {
 		used, y := read(p.usage)
 		without, withoutY := read(p.without)
 		r := reading{X: math.Round(1000*x/field) / 10, Y: y, WithoutY: withoutY, Time: p.readingTime(at, step)}
+		if level, isPeak := levels[at]; isPeak && used >= 0 {
+			used, r.Time = level, p.readingTime(format.Nearest(at), 0)
+		}
 		if r.Level, r.Without = p.Read(at, used, without); used >= 0 && r.Level != "" {
 			all = append(all, r)
 		}
