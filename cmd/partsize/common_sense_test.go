@@ -349,6 +349,10 @@ func (c crossed) checkSale(t *testing.T, size told) {
 	}
 	assert.True(t, sale.Status != "fails" || lasting.Status == "fails", "an end is no worse: %s\n%s", sale, lasting)
 	assert.True(t, size.Status != "fails" || sale.Status == "fails", "a load is no better: %s\n%s", sale, size)
+	if c.days > 0 && c.most == 0 {
+		cut := c.ask(t, "compare", append(change, fmt.Sprintf("retention=%gd", c.days/2), "restore=auto")...)
+		assert.True(t, cut.isAnswered() && (cut.Status != "fails" || sale.Status == "fails"), "a cut that ends is no worse: %s\n%s", cut, sale)
+	}
 	if c.most == 0 { // a step of autoscaling starts a pause, so a higher usage can give a later date
 		assert.True(t, isNoEarlier(sale.dateOfRow(), lasting.dateOfRow()), "an end gives no earlier date: %s\n%s", sale, lasting)
 		assert.True(t, c.growth == 0 || isNoEarlier(size.date(), sale.dateOfRow()), "a load gives no later date: %s\n%s", sale, size)
@@ -367,7 +371,7 @@ func (c crossed) checkMaximum(t *testing.T) {
 	}
 }
 
-var holdsForYears = regexp.MustCompile(`for (\d+) years? only`)
+var holdsForYears, holdsForDays = regexp.MustCompile(`for (\d+) years? only`), regexp.MustCompile(`for the next (\d+) days? only`)
 
 // checkFixes checks that a fix which names a peak does not fail, and has no date, within the time that it names.
 func (c crossed) checkFixes(t *testing.T, size told) {
@@ -380,6 +384,11 @@ func (c crossed) checkFixes(t *testing.T, size told) {
 			with = append(with, "placement=balanced")
 		}
 		a := c.ask(t, "compare", with...)
+		if holds := holdsForDays.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && fix.DeletesRecords {
+			days, _ := strconv.ParseFloat(holds[1], 64)
+			assert.Greater(t, a.date(), max(days, size.date()), "a cut for tonight gains time: %s: %s", fix.Effect, a)
+			continue
+		}
 		if holds := holdsForYears.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && a.Status == "fails" {
 			assert.Greater(t, a.date(), float64(aboutAYear), "%s: %s", fix.Effect, a)
 			a = c.ask(t, "compare", append([]string{"horizon=" + holds[1] + "y"}, with...)...)

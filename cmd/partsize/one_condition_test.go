@@ -159,8 +159,8 @@ func TestNoSilentVerdictOnARunningCluster(t *testing.T) {
 		{named + "brokers=4", "ok", `fits at 4[67] % to 6[67] %.* Assumed all other data has this retention`, "equally full"},
 		{today + "disk.used=50% growth=2%/month today=steady-state --with throughput=2.2x for=2d in=0 in=10months", "tight", "after 10 months", ""},
 		{"size throughput=5000msg/s message.size=500 retention=7d replicas=3 brokers=3 disk=10TB", "ok", "^The data fits.* 16 %", ""},
-		{"size brokers=3 disk=1TB disk.used=88% disk.growth=10GB/h retention=7d replicas=3", "fails", "full after 12 hours", `(Fix|or) disk=|Disk needed`},
-		{"size brokers=3 disk=1TB disk.used=99% disk.growth=20GB/day retention=7d replicas=3", "fails", `full after 12 hours.* Fix disk=`, ""},
+		{"size brokers=3 disk=1TB disk.used=88% disk.growth=10GB/h retention=7d replicas=3", "fails", "full after 12 hours", `(Fix|or) disk=|brokers=\d\d|Disk needed`},
+		{"size brokers=3 disk=1TB disk.used=99% disk.growth=20GB/day retention=7d replicas=3", "fails", `full after 12 hours.* Fix partsize compare .* --with retention.ms=`, `disk=\d\d|brokers=\d\d`},
 	} {
 		screen := wordsOfScreen(t, c.line)
 		assert.Equal(t, c.status, briefOfLine(t, c.line).Status, c.line)
