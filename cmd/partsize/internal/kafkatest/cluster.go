@@ -120,7 +120,8 @@ func Start(t testing.TB, options Options) *Cluster {
 // NewClient returns a client for a plaintext listener. Its records go to the partition that they name, uncompressed.
 func NewClient(address string, options ...kgo.Opt) (*kgo.Client, error) {
 	return kgo.NewClient(append(options, kgo.SeedBrokers(address), kgo.RecordPartitioner(kgo.ManualPartitioner()),
-		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.MetadataMinAge(100*time.Millisecond))...)
+		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.MetadataMinAge(100*time.Millisecond),
+		kgo.UnknownTopicRetries(100))...) // a busy broker learns of a new topic some seconds after the controller
 }
 
 // Controller returns the host and the port of the controller.
