@@ -445,6 +445,7 @@ func (p *planExport) write(t *TopicChange) {
 	exists := !slices.Contains(p.created, t.Name)
 	if exists {
 		t.Read = cmp.Or(t.Read, p.read[t.Name])
+		t.onlyChanged = t.onlyChanged || p.source.in.Document != nil && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
 		p.order.postponeMinInSync(t, p.today != nil)
 		p.stated.add(t, p.losses.hasThreshold(t))
 		p.losses.add(t)

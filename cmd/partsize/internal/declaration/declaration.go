@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
@@ -227,9 +226,4 @@ var (
 // hasSecret reports whether text assigns a value to a name that suggests a secret.
 func hasSecret(text string) bool {
 	return assignedSecret.MatchString(text) || embeddedSecret.MatchString(text)
-}
-
-// isPlain reports whether a value is a whole number, a fraction or a flag, which all tools spell alike.
-func isPlain(value string) bool {
-	return value == "true" || value == "false" || value != "" && strings.Trim(value, "-.0123456789") == ""
 }

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -15,40 +14,13 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
-// configStyle is how a resource type holds config overrides.
-type configStyle int
-
-const (
-	inMap        configStyle = iota // config = { "retention.ms" = "1" }
-	inJSON                          // configs = jsonencode({ "retention.ms" = "1" })
-	inBlock                         // config { retention_ms = "1" }
-	inTypedBlock                    // a block with plain numbers, and the provider's own words in place of Kafka's
-)
-
-// layout names the arguments of a resource type.
-type layout struct {
-	partitions, config string
-	style              configStyle
-}
-
-var layouts = map[string]layout{
-	"kafka_topic":                       {"partitions", "config", inMap},
-	"confluent_kafka_topic":             {"partitions_count", "config", inMap},
-	"google_managed_kafka_topic":        {"partition_count", "configs", inMap},
-	"ibm_event_streams_topic":           {"partitions", "config", inMap},
-	"redpanda_topic":                    {"partition_count", "configuration", inMap},
-	"aws_msk_topic":                     {"partition_count", "configs", inJSON},
-	"aiven_kafka_topic":                 {"partitions", "config", inBlock},
-	"digitalocean_database_kafka_topic": {"partition_count", "config", inTypedBlock},
-	"yandex_mdb_kafka_topic":            {"partitions", "topic_config", inTypedBlock},
-}
-
 // block is a Terraform resource. It is edited as text, because hclwrite cannot change one entry of a map.
 type block struct {
-	layout
+	export.Layout
 	before, text, after string // together they are the file; text has the comments above the resource
 	hasEnvironments     bool   // a .tfvars file is one of several that the resource can be applied with
 }
@@ -89,11 +61,15 @@ func (d *Declaration) findBlock(file string, isCalled bool) {
 			continue
 		}
 		d.Name, d.Partial = strings.Join(b.Labels, "."), len(body.Blocks) > 1
-		if b.Type != "resource" || len(b.Labels) != 2 || layouts[b.Labels[0]] == (layout{}) {
+		if b.Type != "resource" || len(b.Labels) != 2 {
+			return
+		}
+		layout, known := export.LayoutOf(b.Labels[0])
+		if !known {
 			return
 		}
 		start := r.Start.Byte - len(commentsAbove.FindString(file[:r.Start.Byte]))
-		resource := &block{layouts[b.Labels[0]], file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment)}
+		resource := &block{layout, file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment)}
 		d.resource, d.obstacle = resource, resource.obstacle(b.Body, file)
 		d.removesUnlisted = b.Labels[0] == "kafka_topic"
 		if isCalled {
@@ -110,11 +86,11 @@ func (b *block) obstacle(body *hclsyntax.Body, file string) error {
 		}
 	}
 	for _, inner := range body.Blocks {
-		if inner.Type == "dynamic" && slices.Contains(inner.Labels, b.config) {
-			return fmt.Errorf("its %s is a dynamic block", b.config)
+		if inner.Type == "dynamic" && slices.Contains(inner.Labels, b.Config) {
+			return fmt.Errorf("its %s is a dynamic block", b.Config)
 		}
 		if a := inner.Body.Attributes["ignore_changes"]; inner.Type == "lifecycle" && a != nil {
-			ignored := regexp.MustCompile(`\b(all|` + b.config + `|` + b.partitions + `)\b`)
+			ignored := regexp.MustCompile(`\b(all|` + b.Config + `|` + b.Partitions + `)\b`)
 			if name := ignored.Find(a.Expr.Range().SliceBytes([]byte(file))); name != nil {
 				return fmt.Errorf("its ignore_changes lists %s, so Terraform may not apply the change", name)
 			}
@@ -150,16 +126,10 @@ func (b *block) edit(edits []core.Pair) (text, file string, err error) {
 
 // notation returns the name and the value of an edit as the resource writes them. ok is false if they are unknown.
 func (b *block) notation(e core.Pair) (name, value string, ok bool) {
-	underscores := strings.ReplaceAll(e.Key, ".", "_")
-	switch {
-	case e.Key == Partitions:
-		return b.partitions, e.Value, true
-	case b.style == inTypedBlock:
-		return underscores, e.Value, isPlain(e.Value)
-	case b.style == inBlock:
-		return underscores, strconv.Quote(e.Value), true
+	if e.Key == Partitions {
+		return b.Partitions, e.Value, true
 	}
-	return strconv.Quote(e.Key), strconv.Quote(e.Value), true
+	return b.Notation(e.Key, e.Value)
 }
 
 func (b *block) line(e core.Pair) string {
@@ -170,7 +140,7 @@ func (b *block) line(e core.Pair) string {
 	case e.Key == Partitions:
 		return name + " = " + value
 	}
-	return fmt.Sprintf("%s = %s (in %s)", name, value, b.config)
+	return fmt.Sprintf("%s = %s (in %s)", name, value, b.Config)
 }
 
 // set returns the text of the resource with one edit.
@@ -188,14 +158,14 @@ func (b *block) set(text string, e core.Pair) (string, error) {
 		return b.setArgument(text, resource, name, value)
 	}
 	line := name + " = " + value
-	if a := resource.Body.Attributes[b.config]; a != nil {
+	if a := resource.Body.Attributes[b.Config]; a != nil {
 		expr := a.Expr
 		if call, ok := expr.(*hclsyntax.FunctionCallExpr); ok && call.Name == "jsonencode" && len(call.Args) == 1 {
 			expr = call.Args[0]
 		}
 		object, ok := expr.(*hclsyntax.ObjectConsExpr)
 		if !ok {
-			return "", fmt.Errorf("its %s is an expression, not a literal map", b.config)
+			return "", fmt.Errorf("its %s is an expression, not a literal map", b.Config)
 		}
 		for _, item := range slices.Backward(object.Items) { // the last duplicate wins
 			key, _ := item.KeyExpr.Value(nil)
@@ -206,15 +176,15 @@ func (b *block) set(text string, e core.Pair) (string, error) {
 		return appendLine(text, object.Range(), line), nil
 	}
 	for _, inner := range resource.Body.Blocks {
-		if inner.Type == b.config {
+		if inner.Type == b.Config {
 			return b.setArgument(text, inner, name, value)
 		}
 	}
-	template := map[configStyle]string{inMap: "\n%s = {\n%s\n}", inJSON: "\n%s = jsonencode({\n%s\n})"}[b.style]
+	template := map[export.ConfigStyle]string{export.InMap: "\n%s = {\n%s\n}", export.InJSON: "\n%s = jsonencode({\n%s\n})"}[b.Style]
 	if template == "" {
 		template = "\n%s {\n%s\n}"
 	}
-	return appendLine(text, braces(resource), fmt.Sprintf(template, b.config, line)), nil
+	return appendLine(text, braces(resource), fmt.Sprintf(template, b.Config, line)), nil
 }
 
 func braces(b *hclsyntax.Block) hcl.Range {
