@@ -21,9 +21,10 @@ func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []co
 		return edits, settings
 	}
 	edits.Kept, edits.Counts = map[string]bool{}, map[string]cluster.Counts{}
+	today := map[string]link.Pairs{}
 	for _, row := range s.Document.Topics {
 		if len(row.Today) > 0 {
-			edits.Kept[row.Label()] = true
+			edits.Kept[row.Label()], today[row.Label()] = true, row.Today
 		}
 	}
 	for _, p := range settings {
@@ -32,9 +33,9 @@ func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []co
 		switch {
 		case count > 0 && p.Key == "log.dirs" && count <= cluster.MaxCountedDirs:
 			edits.Dirs = count
-		case count > 0 && isNamed && edits.Kept[topic] && key == "partitions":
+		case count > 0 && isNamed && today[topic].Get(key) != "" && key == "partitions":
 			edits.Counts[topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
-		case count > 0 && isNamed && edits.Kept[topic] && key == "replication.factor":
+		case count > 0 && isNamed && today[topic].Get(key) != "" && key == "replication.factor":
 			edits.Counts[topic] = cluster.Counts{Partitions: counts.Partitions, Replication: count}
 		default:
 			rest = append(rest, p)
