@@ -13,6 +13,7 @@ func (j *job) checkLink() bool {
 	if shown == nil { // a link may also pass on a plan that is incomplete
 		return true
 	}
+	j.Files = nil // a link has none
 	opened := j.answerOf(j.Reopened)
 	return opened != nil && card.Agree(shown, opened)
 }

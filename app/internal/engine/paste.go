@@ -24,7 +24,8 @@ type pasted struct {
 	formats   string
 	problems  []string
 	described bool // one of the files is a cluster description
-	failed    bool // otherwise the problems are invalid values, which the scenario has too
+	failed    bool // nothing was read
+	isInvalid bool // otherwise, some values may be invalid; the scenario has them too
 }
 
 func (j *job) readPasted() pasted {
@@ -65,7 +66,7 @@ func (j *job) readPasted() pasted {
 	if described {
 		formats = append(formats, "partsize-cluster/1")
 	}
-	return pasted{s, loaded, strings.Join(formats, ", "), problems, described, err != nil && (described || inv.Err() != nil)}
+	return pasted{s, loaded, strings.Join(formats, ", "), problems, described, err != nil && (described || inv.Err() != nil), err != nil}
 }
 
 // paste reads files into the scenario. A cluster description replaces it, and other files change what they show.

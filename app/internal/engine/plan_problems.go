@@ -66,7 +66,7 @@ func (j *job) withRowNames(warnings []string) (named []string) {
 // retentionInsteadOf returns the field for today's retention if that can replace an empty field for a throughput, or "".
 func (j *job) retentionInsteadOf(field string) string {
 	row, key := view.ParseField(field)
-	if key != "topic.produce" || row == view.ClusterRow || !j.Plan.Topics[row].LacksRetention() || len(j.valuesOf(row).Only(key, view.MeasuredRetention)) > 0 {
+	if key != "topic.produce" || row == view.ClusterRow || !j.Plan.Topics[row].LacksRetention() || !j.Plan.Topics[row].IsMeasured() || len(j.valuesOf(row).Only(key, view.MeasuredRetention)) > 0 {
 		return ""
 	}
 	return view.RowField(row, view.MeasuredRetention)

@@ -47,24 +47,25 @@ func (s *Store) PlanChange() {
 	}
 	aside, err := view.DecodeDocument("", []byte(s.notes.Change))
 	switch {
+	case sameValues(s.Plan, s.leftFor) && s.reopen(s.leftPlanID):
+		s.leftFor, s.Edited = nil, true
 	case err == nil && aside.Baseline != nil:
 		s.switchTo(withEditedToday(aside, *s.Plan), planNotes{Example: s.notes.Example})
 	case !isSample(s.Plan):
 		s.switchTo(changeFrom(*s.Plan), planNotes{Example: s.notes.Example})
-	case s.leftPlanID != "" && s.reopen(s.leftPlanID):
-		s.leftPlanID, s.Edited = "", true
 	default:
 		s.switchTo(EmptyChange(), planNotes{})
 	}
 }
 
-// PlanNewCluster plans today's values from empty disks. Files describe no new cluster, so their plan makes way for another.
+// PlanNewCluster plans today's values from empty disks. Measurements describe no new cluster, so their plan makes way for another.
 func (s *Store) PlanNewCluster() {
-	switch {
+	switch id := s.PlanID; {
+	case !view.IsChange(s.Plan):
+	case s.Plan.Extracts != nil:
+		s.planFilesAsNewCluster()
 	case len(s.Plan.Files) > 0:
-		s.leftPlanID = s.PlanID
-		s.OpenPlan(NewPlan())
-	case s.Plan.Baseline == nil:
+		s.openThen(NewPlan(), func() { s.leftPlanID, s.leftFor = id, s.Plan })
 	case isSample(s.Plan):
 		s.switchTo(NewPlan(), planNotes{Example: exampleFields(new(NewPlan()))})
 	default:

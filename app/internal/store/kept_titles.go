@@ -20,10 +20,12 @@ func titleOf(plan *view.Document) string {
 	for _, row := range topics[:min(len(topics), mostNames)] {
 		words = append(words, strings.TrimSpace(view.Clip(row.Label())+" "+view.Clip(row.Settings.Get(PerTopic))))
 	}
-	for _, p := range plan.Cluster.Only(link.Service, "brokers", "disk", view.UsedKey, view.DiskGrowth).Without(plan.Question) {
+	for _, p := range link.Override(plan.Today, plan.Cluster).Only(link.Service, "brokers", "disk", view.UsedKey, view.DiskGrowth).Without(plan.Question) {
 		words = append(words, p.Key+"="+view.Clip(p.Value))
 	}
-	if plan.Baseline != nil {
+	if len(plan.Files) > 0 {
+		words = append(words, fmt.Sprintf("from %s", view.FileName(plan.Files[0])))
+	} else if plan.Baseline != nil {
 		words = append(words, "from today") //text:yes
 	}
 	return strings.Join(words, ", ")

@@ -28,7 +28,7 @@ func (s *Store) PinAnswer(answer *view.Plan) {
 			s.Pin.Figures[c.ID] = c.Figure
 		}
 	}
-	if s.session != nil && len(s.Plan.Files) == 0 {
+	if s.session != nil && view.IsKeepable(s.Plan) {
 		record, _ := json.Marshal(storedPin{*s.Pin, s.writtenPlan().File}) // plain data
 		s.session.Set(sessionPin, string(record))
 	}

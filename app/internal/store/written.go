@@ -24,7 +24,7 @@ func (s *Store) WhenWritten(then func()) {
 	const manyTopics = 30
 	switch plan := s.Plan; {
 	case IsAsking(s, view.WrittenPlanPanel):
-	case len(plan.Topics) < manyTopics || len(plan.Files) > 0 || s.writtenOf == plan || s.askedOf == plan || s.stopped: // the worker may have failed
+	case len(plan.Topics) < manyTopics || !view.IsKeepable(plan) || s.writtenOf == plan || s.askedOf == plan || s.stopped: // the worker may have failed
 		then()
 	default:
 		s.askedOf = plan

@@ -91,9 +91,12 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.Share
 	case p.ShowsRunning():
 		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the card, or the files themselves.",
 			view.Strong("A link cannot hold a snapshot or pasted files."))
+	case shared.LosesFiles:
+		notice = view.Noticef(view.Warning, "%s It could open another answer. Send the plan's file, or this report.",
+			view.Strong("A link cannot hold all that the files say or leave open."))
 	case shared.Differs:
 		notice = view.Noticef(view.Warning, "%s Send the plan's file, or this report.", view.Strong("A link would open another answer."))
-	case !p.ShowsFiles():
+	case view.IsKeepable(p.Plan) || !p.ShowsFiles():
 		notice = view.Noticef(view.Warning, "%s Send its file, or this report.", view.Strong("This plan is too large for a link."))
 	default:
 		notice = view.Noticef(view.Warning, "%s Its reader would see another cluster. Send the plan's file, or this report.",
@@ -169,7 +172,7 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 	switch {
 	case e.Act == ActOpen:
 		d.status = ""
-		p.ShowDialog(dialogID, cmp.Or(ui.If(!p.HasLink(), reportID), linkID)+"-copy")
+		p.ShowDialog(dialogID, cmp.Or(ui.If(!p.HasLink() && !(p.ShowsPlan() && p.Plan.Extracts != nil), reportID), linkID)+"-copy")
 	case e.Act == actCopy:
 		d.copy(p, e.Key)
 	case e.Act == ui.ActInput && e.Key == themeField:
