@@ -15,7 +15,7 @@ func TestGuessedNameLeadsToItsKey(t *testing.T) {
 		"used=88%": "did you mean disk.used?", "used=1TB": "did you mean topic.size?", "storage=100Gi": " disk", "pvc=100Gi": "did you mean disk?",
 		"oldest.message=3d": "did you mean oldest.record?", "remote.outage=1d": "did you mean remote.outage.tolerated?",
 		"duration=3d": "--with throughput=3x for=3d", "for=3d": "--with throughput=3x for=3d", "peak.days=5": "--with throughput=3x for=5d",
-		"history:backfill=4TB": "history:for=", "zebra=1": "partsize settings",
+		"history:backfill=4TB": "backfill:for=", "zebra=1": "partsize settings",
 	} {
 		for _, q := range []answer.Question{answer.Size{}, answer.Cluster{}, answer.Partition{}} {
 			_, err := answer.Ask(t.Context(), load("throughput=1MB/s "+typed), q)

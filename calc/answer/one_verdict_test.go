@@ -132,17 +132,20 @@ func TestAnInstanceHasOnePeakAndOneDiskFix(t *testing.T) {
 	for i := range testsize.Pick(3, 18) {
 		today := fmt.Sprintf("disk=%dGB disk.used=%d%% retention=3d today=steady-state", 500+100*random.IntN(25), 60+random.IntN(8))
 		change := []string{"throughput=2x", "throughput=3x for=12h", "throughput=1.2x"}[i%3]
-		about := today + " --with " + change
+		about, status := today+" --with "+change, brief.OK
+		if strings.Contains(change, "for=") { // its peak rests on an inferred throughput
+			status = brief.Unknown
+		}
 		disks := slices.DeleteFunc(shownFixes(compareOn(t, "apsaramq", today, change)), func(fix string) bool { return !strings.HasPrefix(fix, "disk=") })
 		require.Len(t, disks, 1, about)
 		fixed := compareOn(t, "apsaramq", today, change+" "+disks[0])
-		assert.Equal(t, brief.OK, fixed.Brief().Status, about)
+		assert.Equal(t, status, fixed.Brief().Status, about)
 		assert.InDelta(t, 69.5, levelOf(fixed), 0.6, "%s %s", about, disks[0])
 
 		baseline := loadOnService("apsaramq", today)
 		solved := ask(t, baseline.With(nil, pairs(change)...), answer.Size{For: "disk", Baseline: baseline})
 		storage := "disk=" + solutionOf(solved).StorageBytes.Text()
-		assert.Equal(t, brief.OK, compareOn(t, "apsaramq", today, change+" "+storage).Brief().Status, "%s %s", about, storage)
+		assert.Equal(t, status, compareOn(t, "apsaramq", today, change+" "+storage).Brief().Status, "%s %s", about, storage)
 	}
 }
 
