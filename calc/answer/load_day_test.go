@@ -14,7 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 )
 
-const steadyHalf = halfFull + " today=steady-state"
+const steadyHalf = halfFull + " today=steady-state throughput=4.62MB/s"
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
