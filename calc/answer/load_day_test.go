@@ -124,7 +124,7 @@ func TestGuardsALoadDeletesNoRecordsOfOtherTopics(t *testing.T) {
 	t.Parallel()
 	const today = "brokers=6 disk=4TB replicas=3 today=steady-state payments:throughput=2MB/s payments:retention=30d clicks:throughput=3MB/s clicks:retention=2d"
 	b := changed(t, today, "clicks:throughput=6x for=2d")
-	assert.NotEmpty(t, fixOf(t, b, "clicks:retention.ms"))
+	assert.Regexp(t, `\[clicks:retention.ms=\S+ restore=auto\]`, fmt.Sprint(b.Fixes))
 	for _, b := range []answer.Brief{b, changed(t, today, "history:throughput=20MB/s history:retention=7d for=2d")} {
 		require.NotEmpty(t, b.Fixes)
 		for _, fix := range b.Fixes {

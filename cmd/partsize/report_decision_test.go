@@ -22,7 +22,7 @@ func TestAReportHasADeadlineOnlyIfTheChangeMeetsIt(t *testing.T) {
 		sale + "retention=4d":                                  `Deadline: before the load starts\..*Without the shorter retention.* after 2 days 1\d hours`,
 		sale + "in=10months disk=6TB":                          `Deadline: before the load starts on 2027-10-28, in 10 months\.`,
 		sale + "disk=6TB":                                      `Deadline: before the load starts\..*Without the new disks`,
-		"disk.used=70% --with retention=9d disk=6TB":           `Deadline: before the rest of the change\.`,
+		"disk.used=70% --with retention=9d disk=6TB":           `Deadline: by 2027-01-0\d, in .*, if the rest of the change is made today\.`,
 		"disk.used=50% racks=3 survive=broker --with disk=6TB": `Deadline: now\..*After a lost broker today, the fullest disk would need 10\d %`,
 	} {
 		assert.Regexp(t, want, markdownOf(t, cluster+change), change)
