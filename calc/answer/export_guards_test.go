@@ -48,13 +48,13 @@ func TestGuardsAnExportNamesItsLosses(t *testing.T) {
 
 func TestGuardsAnUndoRestoresWhatWasThere(t *testing.T) {
 	checkExports(t, map[string]exportCase{
-		"an override is removed":                {"orders --with retention=3d", "UNDO.*do not return.*--add-config retention.ms=604800000", "--delete-config"},
+		"an override is removed":                {"orders --with retention=3d", "UNDO.*do not return.*--add-config retention.ms=604800000", `UNDO \[\{[^{]*--delete-config`},
 		"an inherited value is pinned":          {"plain broker --with retention=3d", "UNDO.*--delete-config retention.ms", ""},
 		"a typed default is pinned":             {"plain broker log.retention.hours=720 --with retention=10d", "permanently deletes.*UNDO.*--delete-config retention.ms", ""},
 		"a typed override is removed":           {"plain broker retention=30d --with retention=10d", "UNDO.*--add-config retention.ms=2592000000", ""},
 		"an unknown override is removed":        {"broker retention=3d", "UNDO.*--describe", "--delete-config"},
 		"the undo deletes records":              {"orders --with retention=9d", "UNDO.*deletes any records", "WARNINGS.*Restoring"},
-		"one of two topics has no undo":         {"orders clicks --with retention=9d", `UNDO \[\{[^{]*--alter[^{]*--alter[^{]*$`, ""},
+		"one of two topics has no undo":         {"orders clicks --with retention=9d", `UNDO \[\{[^{]*--alter[^{]*--alter[^{]*\{If the topic had inherited[^{]*$`, ""},
 		"a broker setting is undone on a topic": {"orders --with log.cleaner.threads=2", `^1 .*UNDO \[\]`, ""},
 		"Strimzi reverts an undo command":       {"orders --format=strimzi --with retention=9d", `Restoring the old setting later deletes.*UNDO \[\]`, ""},
 		"Terraform reverts an undo command":     {"orders --format=terraform --with retention=3d", advice.RevertFile + `.*UNDO \[\]`, "later deletes"},
@@ -75,7 +75,7 @@ func TestGuardsAnExportSaysWhatComesFirst(t *testing.T) {
 		"so does a resource":                       {typed + "--format=strimzi --with retention=4d brokers=6", brokersFirst, ""},
 		"so does a new topic":                      {"table brokers=3 --with new:throughput=1kB/s new:partitions=6 brokers=6", "^0 .*--create.*" + brokersFirst, ""},
 		"a deletion need not wait for brokers":     {typed + "--with retention=1d brokers=6", "frees space first.*" + waits, brokersFirst},
-		"the same brokers need nothing":            {typed + "--with retention=1d brokers=3", "^0 ", "brokers|eassign"},
+		"the same brokers need nothing":            {typed + "--with retention=1d brokers=3", "^0 ", "(more|the new) brokers|eassign"},
 		"brokers alone have no command":            {typed + "--with brokers=6", "^1 .*needs a reassignment", "this export"},
 		"a longer retention fills today's disks":   {typed + "disk=1TB --format=terraform --with retention=4d disk=2TB", "^0 .*Enlarge the disks first", ""},
 		"the same disks need nothing":              {typed + "disk=1TB --with retention=4d disk=1000GB", "^0 ", "Enlarge"},

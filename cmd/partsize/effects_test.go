@@ -133,7 +133,7 @@ func TestExportOfTheMetadataRetention(t *testing.T) {
 		assert.Contains(t, command, alter, args)
 		assert.Equal(t, old != "", strings.Contains(warnings, undo+old), args)
 		assert.Equal(t, old == "", strings.Contains(warnings, "--describe --entity-type topics --entity-name __remote_log_metadata"), args)
-		assert.NotContains(t, warnings, "--delete-config retention.ms", args)
+		assert.NotContains(t, warnings, "__remote_log_metadata --delete-config", args)
 		assert.NotContains(t, warnings, "At risk", args)
 	}
 
@@ -170,8 +170,8 @@ func TestAnUndoUndoes(t *testing.T) {
 	assert.Contains(t, warnings, "--describe", "one old value is unknown")
 
 	_, _, warnings = runWords(t, "export retention.ms=3d remote.storage.enable=false --with retention.ms=30d remote.storage.enable=true")
-	assert.Regexp(t, `--add-config retention.ms=259200000$`, warnings)
-	assert.NotContains(t, warnings, "--delete-config", "Kafka rejects that for remote.storage.enable")
+	assert.Regexp(t, `--add-config retention.ms=259200000 partsize: warning: If the topic had inherited .* --delete-config retention.ms$`, warnings)
+	assert.NotRegexp(t, `--delete-config \S*remote`, warnings, "Kafka rejects that for remote.storage.enable")
 	assert.Contains(t, warnings, "cannot be turned off again")
 	assert.Contains(t, warnings, "this deletes any records that only the new value keeps")
 }

@@ -107,7 +107,8 @@ func TestGuardsTonightsCutIsMildAndOnlyForADiskInDanger(t *testing.T) {
 	const today = "size brokers=3 disk=1TB replicas=3 retention=7d "
 	for _, c := range []struct{ line, fix string }{
 		{today + "disk.used=93%", "retention.ms=6d"},
-		{today + "disk.used=82%", ""},
+		{today + "disk.used=88%", ""},
+		{today + "disk.used=90%", "retention.ms=149h"},
 		{today + "disk.used=70% disk.growth=3GB/day", ""},
 		{today + "disk.used=92%,50%,50% replicas=1", ""}, // balancing is enough
 		{"size brokers=3 disk=1TB replicas=3 disk.used=93%", ""},
@@ -161,7 +162,9 @@ func TestExportOfACutNeverRunsTheWrongStep(t *testing.T) {
 		t.Skip("SKIPPED: the script needs sh")
 	}
 	dir := t.TempDir()
-	write := func(name, text string) { require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o700)) }
+	write := func(name, text string) {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o700))
+	}
 	read := func(names ...string) (all []string) {
 		for _, name := range names {
 			text, _ := os.ReadFile(filepath.Join(dir, name))

@@ -63,16 +63,17 @@ func (v *verifier) withLongestTime(fix *Fix, o Option) *Fix {
 		high.Time = 2 * low.Time
 	}
 	search := v.newVerifier(v.target) // the earlier attempts may have used up the budget
-	LongestTime(low, high, brief.Limit(v.Goals.Limit()).Of(fix.WorstAfter().Size), func(time units.Millis) (units.Bytes, bool) {
+	estimate, allowed := fix, brief.Limit(v.Goals.Limit()).Of(fix.WorstAfter().Size)
+	LongestTime(low, high, allowed, func(time units.Millis) (units.Bytes, bool) {
 		settings := slices.Clone(fix.Settings)
 		settings[i].Value = time.Text()
 		raised, resolved := search.trial(settings)
 		if raised == nil {
 			return 0, false
 		}
-		fits := resolved && !search.isWorse(raised) && !raised.After.TooFull
+		fits := resolved && !search.isWorse(raised) && !raised.After.TooFull && raised.WorstAfter().Peak <= max(allowed, low.Used)
 		if fits {
-			fix = raised
+			fix, raised.Estimate = raised, estimate
 		}
 		return raised.WorstAfter().Peak, fits
 	})

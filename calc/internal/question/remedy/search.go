@@ -113,6 +113,9 @@ type Fix struct {
 	Caveat   brief.Part   // may be nil
 	Until    units.Millis // the time for which its peak holds, if usage keeps rising; otherwise 0
 
+	// Estimate is the same fix with a shorter retention time, in case this one leaves too little room. It may be nil.
+	Estimate *Fix
+
 	// Guaranteed is the size limit that fits even if every partition reaches it, or "" unless Settings has a larger one.
 	Guaranteed string
 

@@ -46,9 +46,10 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			continue
 		}
 		if fix := v.best(o); fix != nil {
-			fix = v.withLongestTime(v.withLargestLimit(fix, o), o)
+			fix = v.withLargestLimit(fix, o)
 			fix.Caveat = o.caveat
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
+			fix = v.withLongestTime(fix, o)
 			all = append(all, *fix)
 			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p core.Pair) bool { return p.Key == "disk" })
 			configured = configured || fix.ChangesKafka() && !needsLargerDisk
