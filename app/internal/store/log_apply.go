@@ -72,12 +72,12 @@ func (s *Store) ApplyLog() {
 
 // applyEdit enters one edit of a row's log. A new cluster has one value where the log has two, and gets that of Try.
 func (s *Store) applyEdit(plan *view.Document, row int, log link.State, p view.Pair) {
-	e := parseEdit(p.Key)
+	e := view.ParseEdit(p.Key)
 	today, tried := p.Value, view.Pairs(nil)
-	if e.topic == "" {
-		today, tried = link.Override(log.Options, log.Entered()).Get(e.key), view.Tried(log.Options).Only(e.key)
+	if e.Topic == "" {
+		today, tried = link.Override(log.Options, log.Entered()).Get(e.Key), view.Tried(log.Options).Only(e.Key)
 	}
-	planned := link.Override(view.Pairs{{Key: e.key, Value: today}}, tried).Get(e.key)
+	planned := link.Override(view.Pairs{{Key: e.Key, Value: today}}, tried).Get(e.Key)
 	target, key := s.fieldOfEdit(row, e)
 	if key == "disk" { // the log has the space of a whole broker
 		today, planned = view.ScaledSize(today, 1, plan.DisksPerBroker()), view.ScaledSize(planned, 1, plan.DisksPerBroker())
@@ -96,14 +96,14 @@ func (s *Store) applyEdit(plan *view.Document, row int, log link.State, p view.P
 		}
 		s.setFields(plan, view.Pairs{{Key: field, Value: planned}})
 		isMeasured := view.HasSize(log.Entered()) && !isTrue(log.Settings.Get(tiering))
-		if isMeasured && target == row && !e.isTried && (key == "retention.ms" || key == SizeKeyOf(log.Entered())) {
+		if isMeasured && target == row && !e.IsTried && (key == "retention.ms" || key == SizeKeyOf(log.Entered())) {
 			s.setFields(plan, measurementOf(row, log))
 		}
-	case !e.isTried && e.topic == "" && (change.IsTyped() || change.Completion(target, key) != ""):
+	case !e.IsTried && e.Topic == "" && (change.IsTyped() || change.Completion(target, key) != ""):
 		change.setToday(target, key, today)
 	case planned == "":
 		change.set(field, "")
-	case e.isTried && tried == nil:
+	case e.IsTried && tried == nil:
 		change.setTry(target, key, "")
 	default: // the files show today's value, so any other one is a change
 		change.setTry(target, key, planned)
@@ -111,18 +111,18 @@ func (s *Store) applyEdit(plan *view.Document, row int, log link.State, p view.P
 }
 
 // fieldOfEdit returns the row and the key that the plan has for an edit in the log of a row.
-func (s *Store) fieldOfEdit(row int, e edit) (_ int, key string) {
-	switch other, metadata := s.rowNamed(e.topic), s.rowNamed(core.MetadataTopicName); {
-	case e.topic != "" && other >= 0:
-		return other, e.key
-	case e.topic != "": // only the files have it
-		return view.ClusterRow, e.topic + ":" + e.key
-	case e.key == view.MetadataRetention && metadata >= 0:
+func (s *Store) fieldOfEdit(row int, e view.Edit) (_ int, key string) {
+	switch other, metadata := s.rowNamed(e.Topic), s.rowNamed(core.MetadataTopicName); {
+	case e.Topic != "" && other >= 0:
+		return other, e.Key
+	case e.Topic != "": // only the files have it
+		return view.ClusterRow, e.Topic + ":" + e.Key
+	case e.Key == view.MetadataRetention && metadata >= 0:
 		return metadata, "retention.ms"
-	case link.IsTopicSetting(e.key):
-		return row, e.key
+	case link.IsTopicSetting(e.Key):
+		return row, e.Key
 	}
-	return view.ClusterRow, e.key
+	return view.ClusterRow, e.Key
 }
 
 // measurementOf returns the fields that give a row the measurement of its log, whose size belongs to the retention under Today.

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,14 +10,6 @@ import (
 )
 
 // This file tells what the user has typed in the log of a plan's topic from the plan's own values.
-//
-// An edit is a setting or an option with its new text, which is empty if the user has cleared it. Its key starts with triedEdit for
-// the column Try, and with the name and a colon for another topic. Addresses store edits, so both forms are permanent.
-
-const (
-	triedEdit  = "try/"  //text:no
-	triedUnset = "unset" // the value of a trial that unsets its key
-)
 
 // logEdits returns the edits of the open log. It is nil unless that belongs to a plan.
 func (s *Store) logEdits() view.Pairs {
@@ -64,9 +55,9 @@ func editable(log link.State) view.Pairs {
 	all := slices.Concat(log.Options.Without(link.MoreTopics, link.Try).Without(link.PasteKeys...), log.Entered())
 	for _, p := range view.Tried(log.Options) {
 		if p.Value == "" {
-			p.Value = triedUnset
+			p.Value = view.TriedUnset
 		}
-		all = append(all, view.Pair{Key: triedEdit + p.Key, Value: p.Value})
+		all = append(all, view.Pair{Key: view.TriedEdit + p.Key, Value: p.Value})
 	}
 	return all
 }
@@ -74,8 +65,8 @@ func editable(log link.State) view.Pairs {
 func withEdits(log link.State, edits view.Pairs) link.State {
 	tried := view.Tried(log.Options)
 	for _, p := range edits {
-		switch key, isTried := strings.CutPrefix(p.Key, triedEdit); {
-		case isTried && p.Value == triedUnset:
+		switch key, isTried := strings.CutPrefix(p.Key, view.TriedEdit); {
+		case isTried && p.Value == view.TriedUnset:
 			tried = append(tried.Without(key), view.Pair{Key: key})
 		case isTried:
 			tried = tried.With(key, p.Value)
@@ -97,7 +88,7 @@ func (s *Store) SplitEditsFor(topic string) (shared, own view.Pairs) {
 		return view.MetadataRetention
 	}
 	for _, p := range forPlan(s.logEdits()) {
-		if column, isMetadata := strings.CutSuffix(p.Key, metadataKeyIn(s.Topic.Name)); isMetadata && (column == "" || column == triedEdit) {
+		if column, isMetadata := strings.CutSuffix(p.Key, metadataKeyIn(s.Topic.Name)); isMetadata && (column == "" || column == view.TriedEdit) {
 			shared = append(shared, view.Pair{Key: column + metadataKeyIn(topic), Value: p.Value})
 		} else {
 			own = append(own, p)
@@ -106,59 +97,22 @@ func (s *Store) SplitEditsFor(topic string) (shared, own view.Pairs) {
 	return shared, own
 }
 
-// edit is the key of an edit, in its parts.
-type edit struct {
-	topic, key string // topic is "" for that of the log
-	isTried    bool
-}
-
-func parseEdit(text string) (e edit) {
-	if e.key, e.isTried = strings.CutPrefix(text, triedEdit); strings.Contains(e.key, ":") {
-		e.topic, e.key, _ = strings.Cut(e.key, ":")
-	}
-	return e
-}
-
 // forPlan returns the edits that a plan has a field for. The others only choose what the log shows.
 func forPlan(edits view.Pairs) view.Pairs {
 	return slices.DeleteFunc(slices.Clone(edits), func(p view.Pair) bool {
-		key := parseEdit(p.Key).key
+		key := view.ParseEdit(p.Key).Key
 		return key == view.NameKey || !IsSetting(key) && !slices.Contains(link.InstanceKeys, key)
 	})
 }
 
 // isMalformed reports whether the text of an edit is invalid, whatever the other settings are.
 func isMalformed(p view.Pair) bool {
-	e := parseEdit(p.Key)
+	e := view.ParseEdit(p.Key)
 	switch {
-	case p.Value == "" || e.isTried && p.Value == triedUnset:
+	case p.Value == "" || e.IsTried && p.Value == view.TriedUnset:
 		return false
-	case !IsSetting(e.key):
-		return view.IsInstanceOption(e.key) && view.InstanceOf(nil).Set(e.key, p.Value) != nil
+	case !IsSetting(e.Key):
+		return view.IsInstanceOption(e.Key) && view.InstanceOf(nil).Set(e.Key, p.Value) != nil
 	}
-	return SettingProblem(e.key, p.Value)+UnitProblem(e.key, p.Value) != ""
-}
-
-// EditsText lists the first edits of a log.
-func EditsText(edits view.Pairs) string {
-	const most = 8
-	var texts []string
-	for _, p := range edits[:min(len(edits), most)] {
-		key, isTried := strings.CutPrefix(p.Key, triedEdit)
-		if !IsSetting(key) {
-			key = view.Clip(key)
-		}
-		text := key + "=" + view.Clip(p.Value)
-		if p.Value == "" || isTried && p.Value == triedUnset {
-			text = fmt.Sprintf("%s not set", key)
-		}
-		if isTried {
-			text = fmt.Sprintf("%s (Try)", text)
-		}
-		texts = append(texts, text)
-	}
-	if len(edits) > most {
-		texts = append(texts, "…")
-	}
-	return strings.Join(texts, ", ")
+	return SettingProblem(e.Key, p.Value)+UnitProblem(e.Key, p.Value) != ""
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -40,7 +39,7 @@ func (p *Page) ScopeOfLog() string {
 // EditNotices says that the answer of the open log is not that of its plan.
 func (p *Page) EditNotices() []view.Notice {
 	valid, invalid := p.EditsOfLog()
-	n := view.Noticef(view.Warning, "This log differs from the plan: %s.", view.Code(store.EditsText(append(valid, invalid...))))
+	n := view.Noticef(view.Warning, "This log differs from the plan: %s.", view.Code(view.EditsText(append(valid, invalid...))))
 	switch {
 	case valid != nil:
 		return []view.Notice{n.With(applyLog, discardLog)}
@@ -78,8 +77,8 @@ func (p *Page) LeaveDialog() any {
 		valid, invalid := p.EditsOfLog()
 		apply, discard := applyLog, discardLog
 		apply.Key, discard.Key = leaveDialog, leaveDialog
-		return El("div.rows", El("p", view.Sprintf("This log differs from the plan: %s.", view.Code(store.EditsText(valid)))),
-			When(invalid != nil, El("p", view.Sprintf("Invalid values are not applied: %s.", view.Code(store.EditsText(invalid))))),
+		return El("div.rows", El("p", view.Sprintf("This log differs from the plan: %s.", view.Code(view.EditsText(valid)))),
+			When(invalid != nil, El("p", view.Sprintf("Invalid values are not applied: %s.", view.Code(view.EditsText(invalid))))),
 			El("div.row", Button(".solid#"+leaveDialog+"-apply", apply), Button("#"+leaveDialog+"-discard", discard)))
 	}))
 }
