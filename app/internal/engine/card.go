@@ -86,7 +86,11 @@ func (j *job) cardFixes() (fixes []view.Action) {
 // that is only one.
 func (j *job) variants() (key string, variants []card.Variant) {
 	variant := func(value string, changes view.Pairs) card.Variant {
-		state := link.State{Settings: link.Input(j.Settings), Options: j.Options}
+		options := j.Options
+		if value != "" { // the others are a reader's edits
+			changes, options = asOptions(changes, options)
+		}
+		state := link.State{Settings: link.Input(j.Settings), Options: options}
 		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes}}
 	}
 	changes := view.Tried(j.Options)

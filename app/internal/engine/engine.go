@@ -127,12 +127,18 @@ func (p polling) Err() error {
 // load returns the scenario of a link, and a context that ends when the request is canceled.
 func (j *job) load(settings, options link.Pairs) (context.Context, *answer.Scenario) {
 	ctx, progress := j.context()
+	settings, options = asOptions(settings, options)
+	return ctx, answer.LoadLink(settings, options, progress)
+}
+
+// asOptions moves the tried options of a service from some settings to the options of their link.
+func asOptions(settings, options link.Pairs) (_, _ link.Pairs) {
 	for _, p := range settings {
-		if view.IsInstanceOption(p.Key) { // it is tried
+		if view.IsInstanceOption(p.Key) {
 			settings, options = settings.Without(p.Key), options.With(p.Key, p.Value)
 		}
 	}
-	return ctx, answer.LoadLink(settings, options, progress)
+	return settings, options
 }
 
 // ask answers a question. Only one of the results is not nil.

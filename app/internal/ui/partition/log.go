@@ -97,7 +97,7 @@ func offers(p *ui.Page, fixes []view.Action, stale bool) any {
 	switch {
 	case showsFixes(p, fixes):
 		return ui.Each(fixes, func(fix view.Action) ui.Node {
-			return fixButton(p, fix, stale, ui.If(fix.MayCost, fix.Effect))
+			return fixButton(p, fix, stale, ui.If(fix.MayCost, strings.ReplaceAll(fix.Effect, " %", "\u00a0%")))
 		})
 	case p.ValidTry() == "":
 		return ui.El("span.cap", "Enter a value under Try to compare it with today.")

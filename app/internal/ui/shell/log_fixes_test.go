@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/app/internal/store"
+	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -64,4 +65,20 @@ func TestLocalStorageOffersOnlyItsEdition(t *testing.T) {
 	t.Parallel()
 	assert.Equal(t, "professional professional", visit(t, crowdedApsara).field("edition").text())
 	assert.Contains(t, visit(t, assumedEdition).field("edition").text(), "standard")
+}
+
+func TestATriedStorageHasAFigure(t *testing.T) {
+	t.Parallel()
+	v := visit(t, rejectedByIBM)
+	v.use(v.fixes()[0], "")
+	r := v.CardRequest(v.SharedLink(), "")
+	r.Options = r.Options.With(view.CardSite, "https://example.org/")
+	assert.Empty(t, store.Use(v.Store, view.CardPanel, r).Data.Problems)
+}
+
+func TestNewPartitionsNameTheirBroker(t *testing.T) {
+	t.Parallel()
+	const oneOfThree = "v=1&view=cluster&c-source=scenario&topic.name=orders&partitions=12&replication.factor=1&brokers=3&log.dirs=2&disk=2TB&c-if=dir,5,,2,,;create,5,,clicks,9,3,"
+	assert.Contains(t, plain(visit(t, oneOfThree).text("sentence")), "Of 9 new partitions on broker 2, /data/c gets 9")
+	assert.NotContains(t, visit(t, store.CountedDirsExample.Link()).text("sentence"), "on broker", "the cluster has only one")
 }
