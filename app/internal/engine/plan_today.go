@@ -13,11 +13,11 @@ import (
 
 // This file asks for the values of today that a change lacks, and finds those that are invalid.
 
-// missingToday returns the empty fields of a typed cluster without which no change to it has an answer.
+// missingToday returns the empty fields of today's cluster without which no change to it has an answer.
 func (j *job) missingToday() (fields []string) {
 	today := j.Plan.Baseline
 	if today == nil {
-		return nil
+		return j.undeclaredBrokers()
 	}
 	hasTopics := view.TopicsOf(today) != nil || view.HasVolume(today.Cluster)
 	hardware := []string{"brokers", "disk"}
@@ -41,10 +41,27 @@ func (j *job) missingToday() (fields []string) {
 	return fields
 }
 
+// undeclaredBrokers returns the fields for the brokers and their disks, if the plan's files declare only topics.
+func (j *job) undeclaredBrokers() (fields []string) {
+	values := j.valuesOf(view.ClusterRow)
+	if !view.IsChange(j.Plan) || j.Plan.View() != link.ClusterView || values.Get("brokers") != "" {
+		return nil
+	}
+	if fields = []string{view.TodayField("brokers")}; j.lacksDisk() {
+		fields = append(fields, view.TodayField("disk"))
+	}
+	return fields
+}
+
 // askForToday returns the request for [job.missingToday].
 func (j *job) askForToday(fields []string) view.Plan {
 	v := view.Plan{Incomplete: true}
 	v.Headline = view.Plain("Enter your cluster as it is today")
+	if j.Plan.Baseline == nil {
+		_, files := j.observed(nil)
+		v.Question, v.Needed, v.Source = view.Plain("The files show the topics, but not the brokers."), fields, j.source(files)
+		return v
+	}
 	v.Question = view.Plain("Brokers, disk size and usage are enough to start. Add the growth to get a date.")
 	hasLoad := slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return view.HasVolume(r.Settings) })
 	if hasLoad || len(j.Plan.Cluster.Without("brokers", "disk", view.UsedKey)) > 0 { // the user has passed them
