@@ -73,7 +73,10 @@ func (b bounded) tolerableRate(inferred doubt, room units.Bytes) string {
 
 // assumeOfMix says that a change without a topic's name keeps the mix of retentions.
 func (b bounded) assumeOfMix(d *brief.Draft) {
+	used := cluster.DiskUsageOf(b.changed)
 	switch ofThroughput, ofRetention := cluster.KeepsMix(b.changed); {
+	case used != nil && cluster.MeanAge(b.changed) > 0 && cluster.StandIn(b.changed, used).Mean.Time == 0:
+		d.Assume(b.Say("the topics that keep less also get the new retention, because today's retention is not specified"))
 	case ofThroughput && ofRetention:
 		d.Assume(b.Say("the throughput and the retention of all topics change alike"))
 	case ofThroughput:
