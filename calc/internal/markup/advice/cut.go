@@ -95,7 +95,7 @@ func (s Setting) beforeCut() []string {
 	if s.Before == "" {
 		return nil
 	}
-	values := []string{s.Before, s.After, "unknown"}
+	values := []string{s.Before, s.After}
 	if strings.HasPrefix(s.Key, "local.") && !s.Overridden {
 		values = append(values, "-2") // it follows the other limit
 	}

@@ -20,14 +20,17 @@ type TimeProbe struct {
 
 // LongestTime returns the longest time that fits, in whole units. low is known to fit, or the zero value, and high is too long.
 func LongestTime(low, high TimeProbe, allowed units.Bytes, try func(units.Millis) (used units.Bytes, fits bool)) units.Millis {
-	const mostProbes = 7
-	for range mostProbes {
+	const mostProbes = 10
+	for probe := range mostProbes {
 		next := low.Time + (high.Time-low.Time)/2
 		switch {
 		case high.Used > allowed && high.Used > low.Used:
 			next = low.Time + units.Millis(intmath.MulDiv(int64(high.Time-low.Time), int64(max(allowed-low.Used, 0)), int64(high.Used-low.Used)))
 		case high.Used == 0 && low.Used > 0:
 			next = min(units.Millis(intmath.MulDiv(int64(low.Time), int64(allowed), int64(low.Used))), high.Time-1)
+		}
+		if low.Time == 0 && probe > 1 { // much of the disk does not follow the retention
+			next = min(next, high.Time/2)
 		}
 		unit := unitOfRetention(next)
 		if next = max(next, low.Time+unit) / unit * unit; next >= high.Time {
