@@ -12,7 +12,8 @@ func (h History) ShowsDay() bool {
 		return false
 	}
 	present := max(h.busiest(period{0, hour}, hour), h.Live, h.Unconfirmed, h.Recent)
-	hasRisen := up.beyond(present, h.oldestRate(), leastChange+share(cycleSlope, day-h.Span, hour))
+	apart := day - h.Span + hour // the times of day in the middle of both hours
+	hasRisen := up.beyond(present, h.oldestRate(), leastChange+share(cycleSlope, apart, hour))
 	hasBatch := up.beyond(h.busiest(period{0, h.Span}, hour), share(h.Since(h.Span), day, h.Span), batchPeak)
 	return !hasRisen && !hasBatch
 }
@@ -30,7 +31,7 @@ func (h History) beginsWithBatch() bool {
 // withWholeDay extends either kind of history to a day.
 func (h History) withWholeDay() History {
 	var before int64 // the rate of the missing hours
-	if h.ShowsDay() {
+	if h.isCycle = h.ShowsDay(); h.isCycle {
 		before = h.oldestRate()
 	} else if !h.beginsWithBatch() {
 		return h

@@ -218,3 +218,13 @@ func TestGuardsAFloodIsNoDailyCycle(t *testing.T) {
 		assert.True(t, b.Status != "ok" || hasNotice, "seed %d, %.0f segments, × %.1f for %s: %s. %s", seed, segments, factor, age, b.Headline, b.Cause)
 	}
 }
+
+// The disk peaks at 60 %. In the afternoon, the last hours are far above the night before them.
+func TestADailyCycleIsNoRiseAtAnyHour(t *testing.T) {
+	t.Parallel()
+	topics := []cyclicTopic{drawCyclic(rand.New(rand.NewPCG(1, 6)), "clicks", day, 2, 50, cycleOf(0.6, 13, 1))}
+	for at := thirdMonday + 2*day; at < thirdMonday+3*day; at += hour {
+		b := listedAt(topics, at, 0, peakAfter(topics, at)/0.6).brief(t, answer.Scan{})
+		assert.Equal(t, "ok", b.Status, "%s: %s. %s", at%day, b.Headline, b.Cause)
+	}
+}
