@@ -121,6 +121,7 @@ func TestAStepAtTheStartIsAPlainChangeAndALaterOneWaits(t *testing.T) {
 		assert.Equal(t, plain.Brief.Status, atOnce.Brief.Status, cut)
 		assert.InDelta(t, plain.highest(), atOnce.highest(), 2, cut)
 		assert.Equal(t, map[int]string{45: answer.StatusOK, 88: answer.StatusTight}[percent], later.Brief.Status, later.Brief.Headline)
+		assert.NotContains(t, singleSpaced(later.Brief.Cause), "highest after", "the usage is level until the step")
 	}
 }
 
