@@ -18,16 +18,12 @@ func (p Partition) String() string { return p.Topic + "-" + strconv.Itoa(int(p.N
 // ParsePartition parses topic-number. It splits at the last dash, because a topic name may contain
 // dashes.
 func ParsePartition(name string) (p Partition, ok bool) {
-	dash := strings.LastIndexByte(name, '-')
-	if dash < 1 || dash == len(name)-1 {
-		return Partition{}, false
-	}
-	digits := name[dash+1:]
+	topic, digits, _ := strings.CutLast(name, "-")
 	n, err := strconv.ParseInt(digits, 10, 32)
-	if err != nil || n < 0 || digits != strconv.FormatInt(n, 10) {
+	if topic == "" || err != nil || n < 0 || digits != strconv.FormatInt(n, 10) {
 		return Partition{}, false
 	}
-	return Partition{name[:dash], int32(n)}, true
+	return Partition{topic, int32(n)}, true
 }
 
 // comparePartitions orders by topic, then number.

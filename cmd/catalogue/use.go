@@ -63,7 +63,7 @@ type names struct{ programs, readers string }
 
 var (
 	functions = names{
-		programs: `panic key limit Get Set Call Announce HasPrefix HasSuffix Contains ContainsAny Cut CutPrefix CutSuffix Index IndexAny LastIndex
+		programs: `panic key limit Get Set Call Announce HasPrefix HasSuffix Contains ContainsAny Cut CutLast CutPrefix CutSuffix Index IndexAny LastIndex
 			EqualFold Trim TrimLeft TrimRight TrimPrefix TrimSuffix Fields FieldsSeq Split SplitSeq Replace ReplaceAll NewReplacer MustCompile`,
 		readers: "say Say figure count plural numberOf Count Plural",
 	}

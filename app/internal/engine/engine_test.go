@@ -55,7 +55,7 @@ func get[T any](p *page, panel view.Panel[T], changes ...func(*view.Request)) *T
 	for _, change := range changes {
 		change(&r)
 	}
-	return completed(p.t, store.Use(p.Store, panel, r).Data, func() *view.Plan { return store.Use(p.Store, view.PlanFixesPanel, r).Data })
+	return completed(p.t, p.Use(panel, r).Data, func() *view.Plan { return p.Use(view.PlanFixesPanel, r).Data })
 }
 
 // completed returns the whole answer in place of a plan's verdict, as the page does. The late parts must not change the verdict.

@@ -44,7 +44,7 @@ func openFiles(t *testing.T, files []view.File) *page {
 
 // planRunning starts a plan as the button of the running cluster does.
 func (p *page) planRunning() {
-	started := store.Use(p.Store, view.ScanPlanPanel, p.RunningRequest()).Data
+	started := p.Use(view.ScanPlanPanel, p.RunningRequest()).Data
 	require.Empty(p.t, started.Errors)
 	p.PlanRunning(started.Document)
 }

@@ -25,8 +25,8 @@ func TestGuardsALinkOrACardWithAnotherAnswerIsRefused(t *testing.T) {
 		plan   view.Document
 		agrees bool
 	}{"without the used space": {lossy, false}, "with another unused value": {priced, true}} {
-		assert.Equal(t, c.agrees, *store.Use(p.Store, view.LinkCheckPanel, view.Request{Plan: p.Plan, Reopened: &c.plan}).Data, name)
-		card := store.Use(p.Store, view.CardPanel, p.CardRequest(store.SharedLink{State: view.LinkOfDocument(c.plan)}, "")).Data
+		assert.Equal(t, c.agrees, *p.Use(view.LinkCheckPanel, view.Request{Plan: p.Plan, Reopened: &c.plan}).Data, name)
+		card := p.Use(view.CardPanel, p.CardRequest(store.SharedLink{State: view.LinkOfDocument(c.plan)}, "")).Data
 		assert.Equal(t, c.agrees, card.Problems == nil, "%s: %s", name, card.Problems)
 		assert.Equal(t, c.agrees, card.SVG != "", name)
 	}

@@ -264,7 +264,7 @@ func TestAnActionChangesOnlyWhatItNames(t *testing.T) {
 }
 
 func (p *page) readForPlan(text string) *view.PlanPaste {
-	return store.Use(p.Store, view.PlanPastePanel, view.Request{Files: []view.File{{Data: []byte(text)}}, FilesID: p.NewFilesID()}).Data
+	return p.Use(view.PlanPastePanel, view.Request{Files: []view.File{{Data: []byte(text)}}, FilesID: p.NewFilesID()}).Data
 }
 
 func TestNewPlanHasNoHiddenValues(t *testing.T) {

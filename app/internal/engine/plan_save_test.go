@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -27,7 +26,7 @@ func readAllAsJSON(sources []inventory.Source, options inventory.Options) (inv *
 }
 
 func (p *page) openCluster(files ...view.File) {
-	started := store.Use(p.Store, view.ScanPlanPanel, view.Request{Files: files, FilesID: p.NewFilesID()}).Data
+	started := p.Use(view.ScanPlanPanel, view.Request{Files: files, FilesID: p.NewFilesID()}).Data
 	require.Empty(p.t, started.Errors)
 	started.Document.Files = view.FilesOfPlan(files)
 	p.OpenPlan(started.Document)
@@ -37,7 +36,7 @@ func (p *page) openCluster(files ...view.File) {
 func (p *page) outcome() []any {
 	shown, r := p.plan(), p.PlanRequest()
 	r.Item = "kafka-configs"
-	return []any{shown.Status, shown.Headline, shown.Gaps, shown.Breakdown, store.Use(p.Store, view.PlanExportPanel, r).Data.Text}
+	return []any{shown.Status, shown.Headline, shown.Gaps, shown.Breakdown, p.Use(view.PlanExportPanel, r).Data.Text}
 }
 
 func TestNoSecretIsSavedLinkedOrKept(t *testing.T) {
@@ -50,7 +49,7 @@ func TestNoSecretIsSavedLinkedOrKept(t *testing.T) {
 			require.Contains(t, string(f.Data), secret)
 			b := newBrowserTab(t, newStorage(), "view=sizing")
 			b.engine.ReadAll = readAllAsJSON
-			read := store.Use(b.Store, view.PlanPastePanel, view.Request{Files: []view.File{view.File(f)}, FilesID: b.NewFilesID()}).Data
+			read := b.Use(view.PlanPastePanel, view.Request{Files: []view.File{view.File(f)}, FilesID: b.NewFilesID()}).Data
 			b.AddTopics(b.PastedTopics(read, nil), b.PastedFields(read))
 			written := b.save() + b.Link()
 

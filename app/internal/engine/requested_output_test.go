@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -31,7 +30,7 @@ func TestOnlyRequestedOutputReplacesSilently(t *testing.T) {
 }
 
 func (p *page) savedAndOpened() *page {
-	saved, err := view.DecodeDocument("plan", []byte(store.Use(p.Store, view.SavedPlanPanel, p.PlanRequest()).Data.File))
+	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.PlanRequest()).Data.File))
 	require.NoError(p.t, err)
 	opened := open(p.t, "view=sizing")
 	opened.OpenPlan(saved)

@@ -17,7 +17,7 @@ func runningOf(t *testing.T, text []byte, whatIfs string) *view.Running {
 	p.OpenRunning([]view.File{{Name: "broker.txt", Data: text}})
 	r := p.RunningRequest()
 	r.Settings = link.WordPairs(whatIfs)
-	return store.Use(p.Store, view.RunningPanel, r).Data
+	return p.Use(view.RunningPanel, r).Data
 }
 
 func TestAWhatIfNamesTheRiseAfterItsDrop(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/testsize"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
@@ -47,7 +46,7 @@ func scanned[T any](p *page, panel view.Panel[T], options ...string) *T {
 	for i := 0; i < len(options); i += 2 {
 		r.Options = r.Options.With(options[i], options[i+1])
 	}
-	return store.Use(p.Store, panel, r).Data
+	return p.Use(panel, r).Data
 }
 
 func (p *page) whatIf(key, value string) { p.SetWhatIfs(key, view.Pair{Key: key, Value: value}) }

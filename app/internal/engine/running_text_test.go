@@ -111,7 +111,7 @@ func TestAChosenBrokerSurvivesEditsAndSaving(t *testing.T) {
 	sum := p.plan().Breakdown
 	assert.NotContains(t, sum[len(sum)-1].Note, "in total", "one disk's size is unknown")
 	assert.Contains(t, p.plan().Missing.Placeholder, "1 TB")
-	saved, err := view.DecodeDocument("plan", []byte(store.Use(p.Store, view.SavedPlanPanel, p.PlanRequest()).Data.File))
+	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.PlanRequest()).Data.File))
 	require.NoError(t, err)
 	assert.Equal(t, want, capacities(scanned(openFiles(t, saved.Files), view.RunningPanel)))
 
@@ -179,8 +179,8 @@ func TestPastedTextIsInNoExport(t *testing.T) {
 		"\n$ kafka-log-dirs.sh --describe --command-config " + secret + "\n" + string(listedDirs("", "a-0", "a-1")[0].Data))
 	asJSON := p.FreeRequest()
 	asJSON.Item = view.ExportJSON
-	shown := []any{p.Address(), p.Link(), scanned(p, view.RunningPanel), scanned(p, view.ScanExportPanel), store.Use(p.Store, view.ScanExportPanel, asJSON).Data}
+	shown := []any{p.Address(), p.Link(), scanned(p, view.RunningPanel), scanned(p, view.ScanExportPanel), p.Use(view.ScanExportPanel, asJSON).Data}
 	p.planRunning()
-	shown = append(shown, p.Address(), store.Use(p.Store, view.SavedPlanPanel, p.PlanRequest()).Data)
+	shown = append(shown, p.Address(), p.Use(view.SavedPlanPanel, p.PlanRequest()).Data)
 	assert.NotContains(t, allText(t, shown), secret)
 }

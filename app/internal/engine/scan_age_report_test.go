@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -17,7 +16,7 @@ func TestGuardsADeletingCommandFromAnOldScanAsksForANewOne(t *testing.T) {
 	log.openTopic("orders")
 	log.SetTry("retention.ms", "1d")
 	for hours, isOld := range map[int]bool{5: false, 9 * 24: true} {
-		ofPlan := store.Use(plan.Store, view.ReportPanel, editedRequest(plan.PlanRequest(), hoursLater(hours, ""))).Data.Text
+		ofPlan := plan.Use(view.ReportPanel, editedRequest(plan.PlanRequest(), hoursLater(hours, ""))).Data.Text
 		withFiles := func(r *view.Request) { *r = log.WithScannedLog(*r) }
 		for _, report := range []string{ofPlan, get(log, view.ReportPanel, withFiles, hoursLater(hours, "")).Text} {
 			_, commands, _ := strings.Cut(report, "## Commands")
@@ -37,7 +36,7 @@ func TestAnUneditedPlanKeepsTheDatesAndTheDiskOfItsScan(t *testing.T) {
 	t.Parallel()
 	p := planOfSample(t)
 	assert.Equal(t, "365MiB", p.Plan.Today.Get("disk"))
-	report := spaced(store.Use(p.Store, view.ReportPanel, editedRequest(p.PlanRequest(), hoursLater(9*24, ""))).Data.Text)
+	report := spaced(p.Use(view.ReportPanel, editedRequest(p.PlanRequest(), hoursLater(9*24, ""))).Data.Text)
 	assert.Contains(t, report, scanAgain)
 	assert.NotContains(t, report, "364 MiB")
 }

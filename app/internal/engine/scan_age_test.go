@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -35,7 +34,7 @@ func planOfSample(t *testing.T, whatIfs ...view.Pair) *page {
 	for _, w := range whatIfs {
 		p.whatIf(w.Key, w.Value)
 	}
-	p.PlanRunning(store.Use(p.Store, view.ScanPlanPanel, p.RunningRequest()).Data.Document)
+	p.PlanRunning(p.Use(view.ScanPlanPanel, p.RunningRequest()).Data.Document)
 	return p
 }
 
@@ -55,7 +54,7 @@ func TestAPlanSaysHowOldItsScanIs(t *testing.T) {
 		for _, n := range v.Notices {
 			notices += plain(n.Text)
 		}
-		script := store.Use(p.Store, view.PlanExportPanel, editedRequest(p.PlanRequest(), hoursLater(hours, view.ExportCommand))).Data
+		script := p.Use(view.PlanExportPanel, editedRequest(p.PlanRequest(), hoursLater(hours, view.ExportCommand))).Data
 		require.Contains(t, script.Text, "retention.ms=86400000")
 		if want == "" {
 			assert.NotContains(t, notices+strings.Join(script.Warnings, ""), scanAgain)

@@ -14,7 +14,7 @@ import (
 
 func TestStartPageHasTheAnswersOfItsExamples(t *testing.T) {
 	t.Parallel()
-	start := store.Use(open(t, "").Store, view.StartPanel, view.Request{Options: view.Pairs{
+	start := open(t, "").Use(view.StartPanel, view.Request{Options: view.Pairs{
 		{Key: view.StartPlan, Value: view.Fragment(view.LinkOfDocument(store.NewPlan()))},
 		{Key: view.StartGrowth, Value: store.GrowthExample.Link()},
 		{Key: view.StartPartition, Value: store.StartOf(link.PartitionView)},

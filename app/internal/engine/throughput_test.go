@@ -181,8 +181,8 @@ func TestTheAnswerMarksAssumedFields(t *testing.T) {
 func TestAnEmbedShowsTheThroughputOfAChartThatArrivesLate(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1")
-	p.Embedded, p.Shown = true, nil
+	p.Embedded, p.Drawn = true, nil
 	assert.Empty(t, p.Field("produce").Text)
-	p.Shown = &view.Timeline{}
+	p.Drawn = &view.Timeline{}
 	assert.Equal(t, "1MiB/s", p.Field("produce").Text)
 }

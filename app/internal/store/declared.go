@@ -48,7 +48,7 @@ func typedRow(row, declared view.Row, cluster view.Pairs) view.Row {
 
 // linkOfFiles is [Store.SharedLink] for a plan of manifests, before the answer of the link is checked.
 func (s *Store) linkOfFiles() sharedPlan {
-	switch files := Use(s, view.FileRowsPanel, s.PlanRequest()); {
+	switch files := s.Use(view.FileRowsPanel, s.PlanRequest()); {
 	case files.Stale:
 		return sharedPlan{}
 	case !files.Data.AreWhole:
@@ -61,7 +61,7 @@ func (s *Store) linkOfFiles() sharedPlan {
 // planFilesAsNewCluster opens the column Today of a plan of manifests as a plan of its own. The open plan stays among the kept ones.
 func (s *Store) planFilesAsNewCluster() {
 	plan, id := s.Plan, s.PlanID
-	Ask(s, view.FileRowsPanel, s.PlanRequest(), func(files *view.FileRows) {
+	s.Ask(view.FileRowsPanel, s.PlanRequest(), func(files *view.FileRows) {
 		if s.Plan != plan {
 			return
 		} else if !files.AreWhole {

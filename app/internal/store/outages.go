@@ -58,7 +58,7 @@ func snap(at view.Millis, w view.Window) view.Millis { return (at + w.Step()/2) 
 // Shifted returns an outage with its start ("from"), its end ("to") or both moved by a share of the
 // time range. It stays within the simulation and never becomes empty.
 func (s *Store) Shifted(o Outage, part string, share float64) Outage {
-	w, until := s.Window(), s.Shown.Until
+	w, until := s.Window(), s.Drawn.Until
 	by, end := view.Millis(share*float64(w.To-w.From)), min(o.To, until)
 	switch part {
 	case "from":
@@ -108,8 +108,8 @@ func (s *Store) parseOutage(from, to string) (o Outage, problem string) {
 	}
 	switch o.From = parse(from); {
 	case problem != "":
-	case o.From > s.Shown.Until:
-		problem = fmt.Sprintf("The outage must start before the simulation ends at %s.", view.Span(s.Shown.Until))
+	case o.From > s.Drawn.Until:
+		problem = fmt.Sprintf("The outage must start before the simulation ends at %s.", view.Span(s.Drawn.Until))
 	case o.To <= o.From:
 		problem = "The outage must end after it starts."
 	}

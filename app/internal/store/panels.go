@@ -72,7 +72,7 @@ func (s *Store) nextFilesID(earlier int) int {
 
 // Use returns the latest data of a panel, and sends the request if it is new. Views call Use while
 // they render, in order of importance. A panel that a render does not use is canceled.
-func Use[T any](s *Store, panel view.Panel[T], r view.Request) Result[T] {
+func (s *Store) Use[T any](panel view.Panel[T], r view.Request) Result[T] {
 	e := want(s, panel, r)
 	e.used = true
 	s.send(e)
@@ -80,21 +80,21 @@ func Use[T any](s *Store, panel view.Panel[T], r view.Request) Result[T] {
 	return Result[T]{data, e.pending || e.err != "", (e.progress + 9) / 10}
 }
 
-// BeforeRender calls a function when the response to a request of [Use] arrives, which is up to a frame before it is rendered.
-func BeforeRender[T any](s *Store, panel view.Panel[T], r view.Request, arrived func(*T)) {
+// BeforeRender calls a function when the response to a request of [Store.Use] arrives, which is up to a frame before it is rendered.
+func (s *Store) BeforeRender[T any](panel view.Panel[T], r view.Request, arrived func(*T)) {
 	e := want(s, panel, r)
 	e.early = func() { arrived(e.data.(*T)) }
 }
 
 // Ask sends a request and calls then with its response, unless a newer request supersedes it.
-func Ask[T any](s *Store, panel view.Panel[T], r view.Request, then func(*T)) {
+func (s *Store) Ask[T any](panel view.Panel[T], r view.Request, then func(*T)) {
 	e := want(s, panel, r)
 	e.pending, e.then, s.stopped = true, func() { then(e.data.(*T)) }, false
 	s.send(e)
 }
 
 // IsAsking reports whether a panel's request is on its way.
-func IsAsking[T any](s *Store, panel view.Panel[T]) bool {
+func (s *Store) IsAsking[T any](panel view.Panel[T]) bool {
 	e := s.entries[(&view.Request{Panel: panel.Name}).Key()]
 	return e != nil && e.sent
 }
@@ -107,8 +107,8 @@ func answerAbout[T any](s *Store, panel view.Panel[T], plan *view.Document) *T {
 	return latest(s, panel)
 }
 
-// Cancel abandons a panel's request before the next render would. [Use] sends it again.
-func Cancel[T any](s *Store, panel view.Panel[T]) {
+// Cancel abandons a panel's request before the next render would. [Store.Use] sends it again.
+func (s *Store) Cancel[T any](panel view.Panel[T]) {
 	if e := s.entries[(&view.Request{Panel: panel.Name}).Key()]; e != nil {
 		s.cancel(e)
 	}

@@ -30,11 +30,11 @@ func (s *Store) PlanRequest() view.Request {
 
 // ShownPlan returns the answer that the current render has used, or an empty one. It is stale until it is whole.
 func (s *Store) ShownPlan() Result[view.Plan] {
-	shown := Shown(s, view.PlanPanel)
+	shown := s.Shown(view.PlanPanel)
 	if shown.Data == nil {
 		shown.Data = &view.Plan{}
 	}
-	if whole := Shown(s, view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
+	if whole := s.Shown(view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
 		return whole
 	}
 	shown.Stale = shown.Stale || shown.Data.LacksFixes

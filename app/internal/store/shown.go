@@ -8,10 +8,10 @@ import (
 )
 
 // Shown returns the data of a panel that the current render has already used. It sends no request.
-func Shown[T any](s *Store, panel view.Panel[T]) Result[T] { return ShownItem(s, panel, "") }
+func (s *Store) Shown[T any](panel view.Panel[T]) Result[T] { return s.ShownItem(panel, "") }
 
-// ShownItem is [Shown] for a request with an item.
-func ShownItem[T any](s *Store, panel view.Panel[T], item string) Result[T] {
+// ShownItem is [Store.Shown] for a request with an item.
+func (s *Store) ShownItem[T any](panel view.Panel[T], item string) Result[T] {
 	e := s.entries[(&view.Request{Panel: panel.Name, Item: item}).Key()]
 	if e == nil || !e.used {
 		return Result[T]{}
@@ -38,10 +38,10 @@ func answerFor[T any](s *Store, panel view.Panel[T], filesID int) *T {
 
 // shownResult returns the answer about one topic that the current render has used, or an empty one.
 func (s *Store) shownResult() *view.Result {
-	if a := Shown(s, view.AnswerPanel).Data; a != nil {
+	if a := s.Shown(view.AnswerPanel).Data; a != nil {
 		return &a.Result
 	}
-	return &cmp.Or(Shown(s, view.TieredPanel).Data, &view.Tiered{}).Result
+	return &cmp.Or(s.Shown(view.TieredPanel).Data, &view.Tiered{}).Result
 }
 
 // IsValid reports whether the results are for the settings as typed.

@@ -117,7 +117,7 @@ func TestPanelKeepsItsDataUntilTheNextResponse(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	use := func() Result[int] { return Use(s, numberPanel, s.Request()) }
+	use := func() Result[int] { return s.Use(numberPanel, s.Request()) }
 	assert.Nil(t, use().Data)
 	use()
 	require.Len(t, backend.sent, 1)
@@ -136,7 +136,7 @@ func TestUnusedPanelIsCanceled(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	Use(s, numberPanel, s.Request())
+	s.Use(numberPanel, s.Request())
 	s.EndRender()
 	assert.Empty(t, backend.canceled)
 	s.EndRender()
@@ -148,14 +148,14 @@ func TestStoppedAndFailedRequestsWaitForResume(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	Use(s, numberPanel, s.Request())
+	s.Use(numberPanel, s.Request())
 	for i, interrupt := range []func(){s.Stop, func() { s.Receive(backend.sent[0], view.Response{Error: "crashed"}) }} {
 		interrupt()
-		Use(s, numberPanel, s.Request())
+		s.Use(numberPanel, s.Request())
 		assert.Len(t, backend.sent, i+1)
 		assert.Len(t, s.Status(), 1)
 		s.Resume()
-		Use(s, numberPanel, s.Request())
+		s.Use(numberPanel, s.Request())
 		assert.Len(t, backend.sent, i+2)
 		assert.Empty(t, s.Status())
 	}

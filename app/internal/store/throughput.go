@@ -100,7 +100,7 @@ func (s *Store) missingThroughput() string {
 	switch {
 	case s.InfersThroughput():
 		return "From the size"
-	case view.HasVolume(s.Valid) || s.ShowsOneTopic() && s.Embedded && s.Shown != nil:
+	case view.HasVolume(s.Valid) || s.ShowsOneTopic() && s.Embedded && s.Drawn != nil:
 		return ""
 	}
 	return "Unknown"
@@ -112,7 +112,7 @@ func (s *Store) CountsRecords() bool {
 }
 
 // Measured returns the throughput that the main topic's measured size implies.
-func (s *Store) Measured() Result[view.Pairs] { return Use(s, view.MeasuredPanel, s.Request()) }
+func (s *Store) Measured() Result[view.Pairs] { return s.Use(view.MeasuredPanel, s.Request()) }
 
 // VolumeField is like [Store.Field], but the field of a throughput shows what the measured size implies.
 func (s *Store) VolumeField(key string) view.Field {

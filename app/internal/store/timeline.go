@@ -13,7 +13,7 @@ type timeline struct {
 	Range  view.TimeRange
 	Cursor view.Millis // or view.AutoCursor
 
-	Shown *view.Timeline // the chart on screen; the view sets it
+	Drawn *view.Timeline // the chart on screen; the view sets it
 }
 
 // RangeRequest is [Store.Request] with the time range.
@@ -47,12 +47,12 @@ func (s *Store) openCursor(text string) {
 	s.Cursor, s.Range = at, view.TimeRange{Preset: view.RangeAround, Window: view.Window{From: at}}
 }
 
-// Window returns the time range of the detail chart. It needs [timeline.Shown], as do the methods below.
+// Window returns the time range of the detail chart. It needs [timeline.Drawn], as do the methods below.
 func (s *Store) Window() view.Window {
 	if s.Range.Preset == view.RangeCustom {
-		return s.Range.Window.Move(0, s.Shown.Until)
+		return s.Range.Window.Move(0, s.Drawn.Until)
 	}
-	return s.Shown.Window
+	return s.Drawn.Window
 }
 
 // SetWindow shows a time range. It stays in place when the scenario changes.
@@ -70,7 +70,7 @@ func (s *Store) SetPreset(preset string) {
 
 // PlaceCursor moves the cursor. If that leaves the time range of the chart, the chart shows all time.
 func (s *Store) PlaceCursor(at view.Millis) {
-	if s.Cursor = at; s.Shown == nil || at < s.Window().From || at > s.Window().To {
+	if s.Cursor = at; s.Drawn == nil || at < s.Window().From || at > s.Window().To {
 		s.Range = view.TimeRange{}
 	}
 	s.Edited = s.Edited || s.CursorInLink()
@@ -78,9 +78,9 @@ func (s *Store) PlaceCursor(at view.Millis) {
 
 // MoveCursor moves the cursor, and the time range if the cursor would leave it.
 func (s *Store) MoveCursor(at view.Millis) {
-	s.Cursor = max(0, min(at, s.Shown.Until))
+	s.Cursor = max(0, min(at, s.Drawn.Until))
 	if w := s.Window(); s.Cursor < w.From || s.Cursor > w.To {
-		s.SetWindow(w.Around(s.Cursor, s.Shown.Until))
+		s.SetWindow(w.Around(s.Cursor, s.Drawn.Until))
 	}
 	if s.CursorInLink() {
 		s.Edited = true

@@ -23,12 +23,12 @@ func (s *Store) writtenPlan() view.WrittenPlan {
 func (s *Store) WhenWritten(then func()) {
 	const manyTopics = 30
 	switch plan := s.Plan; {
-	case IsAsking(s, view.WrittenPlanPanel):
+	case s.IsAsking(view.WrittenPlanPanel):
 	case len(plan.Topics) < manyTopics || !view.IsKeepable(plan) || s.writtenOf == plan || s.askedOf == plan || s.stopped: // the worker may have failed
 		then()
 	default:
 		s.askedOf = plan
-		Ask(s, view.WrittenPlanPanel, view.Request{Plan: plan}, func(written *view.WrittenPlan) {
+		s.Ask(view.WrittenPlanPanel, view.Request{Plan: plan}, func(written *view.WrittenPlan) {
 			s.writtenOf, s.written = plan, *written
 			s.WhenWritten(then)
 		})

@@ -38,7 +38,7 @@ func (g *gesture) restart(w view.Window) {
 	g.window = w
 }
 
-func (t *Timeline) onChart(at browser.Point) bool { return at.Y < t.page.Shown.Detail.Height }
+func (t *Timeline) onChart(at browser.Point) bool { return at.Y < t.page.Drawn.Detail.Height }
 
 func (t *Timeline) moveCursorTo(at browser.Point) { t.page.MoveCursor(t.page.Window().At(at.X)) }
 
@@ -69,7 +69,7 @@ func (t *Timeline) onMove(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	p, until := &g.pointers[i], t.page.Shown.Until
+	p, until := &g.pointers[i], t.page.Drawn.Until
 	p.now = browser.PointIn(ctx.JSSrc(), e)
 	g.moved = g.moved || math.Hypot((p.now.X-p.start.X)*p.now.Width, p.now.Y-p.start.Y) >= 4
 	switch {
@@ -101,7 +101,7 @@ func (t *Timeline) onUp(_ app.Context, e app.Event) {
 
 // click leads to the setting behind an event's label, or moves the cursor.
 func (t *Timeline) click(at browser.Point) {
-	d := t.page.Shown
+	d := t.page.Drawn
 	if !t.onChart(at) {
 		return
 	}
@@ -126,7 +126,7 @@ func (t *Timeline) onWheel(ctx app.Context, e app.Event) {
 	if e.Get("deltaMode").Int() == 1 { // lines
 		x, y = x*16, y*16
 	}
-	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Window(), t.page.Shown.Until
+	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Window(), t.page.Drawn.Until
 	if zooms {
 		t.page.SetWindow(w.Zoom(w.At(at.X), math.Exp(max(-1, min(y/180, 1))), until))
 	} else {
@@ -140,6 +140,6 @@ func (t *Timeline) onOverview(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Shown.Until
+	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Drawn.Until
 	t.page.SetWindow(t.page.Window().Around(view.Window{To: until}.At(at.X), until))
 }

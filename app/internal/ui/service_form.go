@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -63,10 +62,10 @@ func (p *Page) withAssumedValue(f view.Field) view.Field {
 // leadingBrief returns the brief of the headline, which may assume another edition for what is tried than for today.
 func (p *Page) leadingBrief() *view.Brief {
 	var rejection *view.Brief
-	if log := store.Shown(p.Store, view.LogPanel).Data; log != nil && log.Try != nil && p.ValidTry() != "" {
+	if log := p.Shown(view.LogPanel).Data; log != nil && log.Try != nil && p.ValidTry() != "" {
 		rejection = log.Try.Rejection
 	}
-	return cmp.Or(rejection, store.ShownItem(p.Store, view.BriefPanel, view.TryItem).Data, store.Shown(p.Store, view.BriefPanel).Data, &view.Brief{})
+	return cmp.Or(rejection, p.ShownItem(view.BriefPanel, view.TryItem).Data, p.Shown(view.BriefPanel).Data, &view.Brief{})
 }
 
 // HandleService reacts to the choice of a service or of its plan.

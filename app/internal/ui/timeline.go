@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -49,7 +48,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 		return El("section.block.to-come", Attrs{"aria-busy", "true"})
 	}
 	d := data.Timeline
-	t.page.Shown = d
+	t.page.Drawn = d
 	segments := &view.Segments{}
 	if data.Segments != nil {
 		segments = data.Segments
@@ -128,13 +127,13 @@ func (t *Timeline) handle(e Event) bool {
 		p.SetPreset(e.Value)
 	case e.Act == actZoom:
 		p.Cursor = t.At()
-		p.SetWindow(p.Window().Zoom(p.Cursor, number, p.Shown.Until))
+		p.SetWindow(p.Window().Zoom(p.Cursor, number, p.Drawn.Until))
 	case e.Act == actPan:
-		p.SetWindow(p.Window().Move(number, p.Shown.Until))
+		p.SetWindow(p.Window().Move(number, p.Drawn.Until))
 	case e.Act == actStep:
 		t.step(int(number), p.MoveCursor)
 	case e.Act == actPeak:
-		p.MoveCursor(p.Shown.PeakAt)
+		p.MoveCursor(p.Drawn.PeakAt)
 	case e.Act == actPlay:
 		t.togglePlay()
 	case e.Key != sliderID:
@@ -159,7 +158,7 @@ func (t *Timeline) step(n int, found func(view.Millis)) {
 	t.steps += n
 	r := t.page.Request()
 	r.Cursor, r.Index = t.At(), int64(t.steps)
-	store.Ask(t.page.Store, view.EventPanel, r, func(at *view.Millis) {
+	t.page.Ask(view.EventPanel, r, func(at *view.Millis) {
 		t.steps = 0
 		found(*at)
 	})

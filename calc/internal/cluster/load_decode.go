@@ -187,13 +187,13 @@ func (d *decoder) field(key string) bool {
 	out := d.out
 	switch key {
 	case "kafka.version":
-		out.Version = quantity(d, units.ParseVersion)
+		out.Version = d.quantity(units.ParseVersion)
 	case "horizon":
 		if d.Word("null") {
 			break
 		}
 		before := len(d.Noted)
-		if out.Horizon = quantity(d, units.ParseMillis); out.Horizon == 0 && before == len(d.Noted) {
+		if out.Horizon = d.quantity(units.ParseMillis); out.Horizon == 0 && before == len(d.Noted) {
 			d.Note("must be greater than 0")
 		} else if before == len(d.Noted) {
 			var in core.Input
@@ -205,7 +205,7 @@ func (d *decoder) field(key string) bool {
 	case "seed":
 		out.Seed, out.pinned = d.Number(math.MinInt64, math.MaxInt64), true
 	case "placement":
-		out.balanced, out.hasPlacement = quantity(d, parsePlacement), true
+		out.balanced, out.hasPlacement = d.quantity(parsePlacement), true
 	case "question", "service", "survive", "max.disk.usage", "disk.price":
 		d.Scalar() // package planfile reads them
 	case "internal":
@@ -231,7 +231,7 @@ func (d *decoder) field(key string) bool {
 }
 
 // quantity reads a text by the rules of the settings.
-func quantity[T any](d *decoder, parse func(string) (T, error)) (v T) {
+func (d *decoder) quantity[T any](parse func(string) (T, error)) (v T) {
 	before := len(d.Noted)
 	text := d.Scalar()
 	if d.Err != nil || len(d.Noted) > before {
@@ -378,13 +378,13 @@ func (d *decoder) brokers() {
 func (d *decoder) sizes() (all []dirSize) {
 	if d.Peek() != '[' {
 		before := len(d.Noted)
-		size := quantity(d, parseDirSize)
+		size := d.quantity(parseDirSize)
 		if size.total == 0 && before == len(d.Noted) && d.Err == nil {
 			d.Note("must be greater than 0; omit it if the size is unknown")
 		}
 		return []dirSize{size}
 	}
-	d.Array(MaxDirs, func(int) { all = append(all, quantity(d, parseDirSize)) })
+	d.Array(MaxDirs, func(int) { all = append(all, d.quantity(parseDirSize)) })
 	return all
 }
 
@@ -473,7 +473,7 @@ func (d *decoder) topic() Topic {
 			if !t.unset.produce {
 				d.Note("use only one of produce and topic.produce")
 			}
-			t.Produce, t.unset.produce = quantity(d, units.ParseRate), false
+			t.Produce, t.unset.produce = d.quantity(units.ParseRate), false
 		case "skew":
 			t.Skew, t.hasSkew = d.skew(), true
 		case "weights":

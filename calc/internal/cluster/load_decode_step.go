@@ -149,7 +149,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 	}
 	switch key {
 	case "at":
-		c.At = quantity(d, units.ParseMillis)
+		c.At = d.quantity(units.ParseMillis)
 	case "topic", "delete", "move", "reassign":
 		f.topic = d.Text()
 	case "broker", "lose_broker", "add_broker":
@@ -166,7 +166,7 @@ func (d *decoder) stepField(c *Change, f *stepFields, key string) bool {
 		f.ids = d.replicas()
 	case "throttle":
 		before := len(d.Noted)
-		c.Throttle = units.ByteRate(quantity(d, units.ParseRate).PerSecond())
+		c.Throttle = units.ByteRate(d.quantity(units.ParseRate).PerSecond())
 		if c.Throttle == 0 && before == len(d.Noted) && d.Err == nil {
 			d.Note("must be greater than 0; omit it for an unthrottled copy")
 		}

@@ -53,10 +53,10 @@ func withSizesOfPaths(dirs []placement.DirSpec, sizes []units.Bytes) []placement
 // warnOfUnreadSizes leaves the verdict open if a path ends in a figure that is no size, such as /a:500 or /a:2T.
 func (l *loader) warnOfUnreadSizes(paths []string) {
 	for _, path := range paths {
-		i := strings.LastIndexByte(path, ':')
-		if rest := strings.TrimSpace(path[i+1:]); i > 0 && rest != "" && unicode.IsDigit(rune(rest[0])) {
-			l.warn(inventory.Place{}, "log.dirs: %s is read as a path; write a size with its unit, as in %s:500GB", textfmt.Shown(path), core.Printable(path[:i]))
-			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", core.Printable(path[:i])), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
+		dir, rest, _ := strings.CutLast(path, ":")
+		if rest = strings.TrimSpace(rest); dir != "" && rest != "" && unicode.IsDigit(rune(rest[0])) {
+			l.warn(inventory.Place{}, "log.dirs: %s is read as a path; write a size with its unit, as in %s:500GB", textfmt.Shown(path), core.Printable(dir))
+			l.Gaps = append(l.Gaps, gap.Gap{Missing: fmt.Sprintf("the size of %s", core.Printable(dir)), Next: gap.Set("", "log.dirs=PATH:SIZE,…"), About: gap.Capacity})
 		}
 	}
 }

@@ -211,12 +211,12 @@ func (f *file) addRetired(dir string, size units.Bytes, line int64) {
 //
 // Kafka: UnifiedLog.parseTopicPartitionName.
 func partitionOf(name string) (topic string, partition int32, ok bool) {
-	dash := strings.LastIndexByte(name, '-')
-	if dash < 1 {
+	topic, digits, found := strings.CutLast(name, "-")
+	if !found || topic == "" {
 		return "", 0, false
 	}
-	n, err := strconv.ParseUint(name[dash+1:], 10, 31)
-	return name[:dash], int32(n), err == nil
+	n, err := strconv.ParseUint(digits, 10, 31)
+	return topic, int32(n), err == nil
 }
 
 // caveat warns of something that holds for every file of this format.

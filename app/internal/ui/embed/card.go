@@ -56,7 +56,7 @@ func (c *Card) request(p *ui.Page) view.Request {
 // Render draws the card. Until the first answer it has no height, which tells web/card.js to keep the static picture.
 func (c *Card) Render(p *ui.Page) any {
 	r := c.request(p)
-	result := store.Use(p.Store, view.CardPanel, r)
+	result := p.Use(view.CardPanel, r)
 	if result.Data == nil && (p.Busy() || !app.IsClient) {
 		return nil
 	}
@@ -101,7 +101,7 @@ func cardFields(p *ui.Page, metadata bool) ui.Node {
 // LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
 func LogCard(p *ui.Page, parts Parts) any {
 	row := parts.Part(p, link.PartLog)
-	hasAnswer := store.Shown(p.Store, view.FramePanel).Data != nil
+	hasAnswer := p.Shown(view.FramePanel).Data != nil
 	if !hasAnswer && (p.Busy() || !app.IsClient) {
 		return nil
 	}

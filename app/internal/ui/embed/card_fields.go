@@ -58,7 +58,7 @@ func (c *Card) Handle(p *ui.Page, e ui.Event) bool {
 func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid bool) any {
 	var fixes []view.Action
 	if isCurrent {
-		if result := store.Use(p.Store, view.CardFixesPanel, r); result.Data != nil && !result.Stale {
+		if result := p.Use(view.CardFixesPanel, r); result.Data != nil && !result.Stale {
 			fixes = *result.Data
 		}
 		c.valid = c.edits

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -46,7 +45,7 @@ func placesReplicas(p *ui.Page) bool {
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	anyTitle := cmp.Or(ui.If(p.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
 	b := &m.balancing
-	result := store.Use(p.Store, view.BalancingPanel, p.BalancingRequest())
+	result := p.Use(view.BalancingPanel, p.BalancingRequest())
 	b.shown = nil
 	if result.Stale || p.AwaitsFiles() || m.content.blocked != "" {
 		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Status(), ui.Notice))

@@ -82,15 +82,15 @@ func collect(p *ui.Page, result *view.Result) *content {
 
 // shown returns a panel's data, or its zero value if the panel is not on screen.
 func shown[T any](c *content, p *ui.Page, panel view.Panel[T]) *T {
-	r := store.Shown(p.Store, panel)
+	r := p.Shown(panel)
 	c.stale = c.stale || r.Stale
 	return cmp.Or(r.Data, new(T))
 }
 
 // needed is like [shown], but requests a panel that is in a closed fold.
 func needed[T any](c *content, p *ui.Page, panel view.Panel[T], r view.Request) *T {
-	if onScreen := store.Shown(p.Store, panel); onScreen.Data == nil && !onScreen.Stale {
-		store.Use(p.Store, panel, r)
+	if onScreen := p.Shown(panel); onScreen.Data == nil && !onScreen.Stale {
+		p.Use(panel, r)
 	}
 	return shown(c, p, panel)
 }
@@ -185,7 +185,7 @@ func (c *content) addCurve(plan *view.Plan) {
 
 func (c *content) addRunning(p *ui.Page) {
 	c.formats, c.inputs, c.scan, c.request = nil, p.Running.Settings, &view.ScanExport{}, p.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
-	running := store.Shown(p.Store, view.RunningPanel)
+	running := p.Shown(view.RunningPanel)
 	switch {
 	case len(p.Running.Files) == 0:
 		c.blocked = "Paste some output first."
@@ -201,7 +201,7 @@ func (c *content) addRunning(p *ui.Page) {
 		if tried := running.Data.Tried; tried != nil && tried.HasCommands {
 			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
 		}
-		if scan := store.Use(p.Store, view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
+		if scan := p.Use(view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
 			c.blocked = notReady
 		} else {
 			c.scan = scan.Data

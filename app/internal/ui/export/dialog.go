@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -40,7 +39,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	if p.ShowsPlan() { // a script may have dates
 		r.Options = r.Options.With(view.ReportDay, reportDay().Value)
 	}
-	result := store.Use(p.Store, c.config, r)
+	result := p.Use(c.config, r)
 	out := cmp.Or(result.Data, &view.Export{})
 	m.text, m.undo = ui.If(!result.Stale && c.blocked == "", out.Text), out.Undo
 	if m.format == view.ExportCommand && !result.Stale {
@@ -83,7 +82,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 
 // whatIfDialog draws the commands for the what-ifs of a running cluster.
 func (m *Menu) whatIfDialog(p *ui.Page) []any {
-	result := store.Use(p.Store, view.WhatIfExportPanel, m.content.request)
+	result := p.Use(view.WhatIfExportPanel, m.content.request)
 	if m.text = ""; m.content.blocked != "" {
 		return []any{ui.Notice(view.Noticef(view.Info, "%s", m.content.blocked))}
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 )
@@ -174,7 +173,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 			break
 		}
 		m.status = "Preparing the file…"
-		store.Ask(p.Store, view.CardPanel, p.CardRequest(c.link, theme()), func(card *view.Card) {
+		p.Ask(view.CardPanel, p.CardRequest(c.link, theme()), func(card *view.Card) {
 			if m.status = strings.Join(card.Problems, " "); m.status == "" {
 				m.savePicture(p, "card", e.Value, card.SVG)
 			}
@@ -183,10 +182,10 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		r := c.request
 		r.Item, m.status = e.Value, "Preparing the file…"
 		if c.scan != nil {
-			store.Ask(p.Store, view.ScanExportPanel, r, func(scan *view.ScanExport) { m.download(p, "data."+r.Item, scan.Text) })
+			p.Ask(view.ScanExportPanel, r, func(scan *view.ScanExport) { m.download(p, "data."+r.Item, scan.Text) })
 			break
 		}
-		store.Ask(p.Store, c.data, r, func(data *view.Export) { m.download(p, "data."+r.Item, data.Text) })
+		p.Ask(c.data, r, func(data *view.Export) { m.download(p, "data."+r.Item, data.Text) })
 	default:
 		m.handleDialog(p, e)
 	}
@@ -225,7 +224,7 @@ func (m *Menu) saveChart(p *ui.Page, i int, extension string) {
 	}
 	r := c.request
 	r.Item, m.status = view.ExportCurve, "Preparing the file…"
-	store.Ask(p.Store, view.PlanExportPanel, r, func(e *view.Export) {
+	p.Ask(view.PlanExportPanel, r, func(e *view.Export) {
 		if m.status = strings.Join(e.Warnings, " "); m.status == "" {
 			save(e.Curve)
 		}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -42,7 +41,7 @@ func (c *content) report(p *ui.Page) (text, blocked string) {
 	case c.scan != nil:
 		return c.scan.Text, ""
 	}
-	switch report := store.Use(p.Store, view.ReportPanel, c.reportRequest(p)); {
+	switch report := p.Use(view.ReportPanel, c.reportRequest(p)); {
 	case report.Data == nil || report.Stale:
 		return "", notReady
 	case report.Data.Incomplete:

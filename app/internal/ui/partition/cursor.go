@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -30,7 +29,7 @@ func (v *View) explanation(p *ui.Page, request view.Request) ui.Node {
 	}
 	v.segment = cmp.Or(v.segment, new(oldestSegment))
 	request.Index = *v.segment
-	record := store.Use(p.Store, view.RecordPanel, request).Data
+	record := p.Use(view.RecordPanel, request).Data
 	field := view.Field{Key: link.Record, Label: "Record", Text: p.Text(link.Record), Reading: "An offset (4199168), a time (3h 6min) or an age (2h ago)"}
 	r := cmp.Or(record, &view.Record{})
 	field.Problem = p.NoteProblem(field.Key, r.Problem)
@@ -55,7 +54,7 @@ func (v *View) moment(p *ui.Page, r view.Request) ui.Node {
 	if v.allFiles {
 		r.Index = 1
 	}
-	m := store.Use(p.Store, view.FilesPanel, r).Data
+	m := p.Use(view.FilesPanel, r).Data
 	if m == nil {
 		return ui.Working()
 	}

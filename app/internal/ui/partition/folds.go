@@ -30,7 +30,7 @@ func (v *View) folds(p *ui.Page, a *view.Answer, log *view.Log, more any) ui.Nod
 }
 
 func findings(p *ui.Page) ui.Node {
-	found := store.Use(p.Store, view.FixesPanel, p.Request())
+	found := p.Use(view.FixesPanel, p.Request())
 	if found.Stale {
 		return ui.Working()
 	}

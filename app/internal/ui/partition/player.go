@@ -66,12 +66,12 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	}
 	r := y.request()
 	r.Stage = view.Stage{Zoom: y.stage.Zoom}
-	log := store.Use(p.Store, view.LogPanel, r)
+	log := p.Use(view.LogPanel, r)
 
 	r = y.request()
 	r.Cursor, r.Range, r.Options = p.Cursor, p.Range, append(r.Options, p.Options.Only(link.Record)...)
-	frame := store.Use(p.Store, view.FramePanel, r)
-	store.BeforeRender(p.Store, view.FramePanel, r, y.arrive)
+	frame := p.Use(view.FramePanel, r)
+	p.BeforeRender(view.FramePanel, r, y.arrive)
 	if frame.Data == nil || log.Data == nil {
 		y.frame, log.Data = nil, nil
 		return log
@@ -131,12 +131,12 @@ func (y *player) paint() {
 // ask requests the frame at the cursor, unless one is on its way. The newest position is requested when that has arrived.
 func (y *player) ask() {
 	y.moving = true
-	if store.IsAsking(y.page.Store, view.MovePanel) {
+	if y.page.IsAsking(view.MovePanel) {
 		return
 	}
 	r, at, steps, visit := y.request(), y.at, y.steps, y.visit
 	r.Cursor, r.Index, y.steps, y.ticked = at, int64(steps), 0, time.Now()
-	store.Ask(y.page.Store, view.MovePanel, r, func(frame *view.Frame) {
+	y.page.Ask(view.MovePanel, r, func(frame *view.Frame) {
 		if visit != y.page.Visits || y.frame == nil {
 			return
 		}
@@ -196,7 +196,7 @@ func (y *player) tick() {
 // rest passes the cursor to the store, unless it moves again soon.
 func (y *player) rest() {
 	y.page.Debounce(ui.CursorTimer, restTime, func() {
-		if y.playing || y.glide != nil || store.IsAsking(y.page.Store, view.MovePanel) || !y.moving || y.visit != y.page.Visits {
+		if y.playing || y.glide != nil || y.page.IsAsking(view.MovePanel) || !y.moving || y.visit != y.page.Visits {
 			return
 		}
 		y.moving = false

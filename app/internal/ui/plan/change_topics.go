@@ -311,7 +311,7 @@ func (v *View) removedRows() (rows []int) {
 	}
 	r := v.page.PlanRequest()
 	r.Plan, v.topicsToday = nil, nil
-	if shown := store.Use(v.page.Store, view.FileTopicsPanel, r); !shown.Stale {
+	if shown := v.page.Use(view.FileTopicsPanel, r); !shown.Stale {
 		v.topicsToday = *shown.Data
 	}
 	for was, row := range view.MatchRows(v.plan.Topics, v.topicsToday) {

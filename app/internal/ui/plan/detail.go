@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -11,7 +10,7 @@ const detailID = "disk-detail"
 
 func (v *View) detail() any {
 	p := v.page
-	response := store.Use(p.Store, view.PlanDetailPanel, p.PlanRequest())
+	response := p.Use(view.PlanDetailPanel, p.PlanRequest())
 	d := response.Data
 	if d == nil {
 		return ui.Working()

@@ -233,7 +233,7 @@ func (v *View) enter(e ui.Event) {
 	}
 	// The browser has drawn typed text. A cleared field needs its default, and a choice may enable other fields.
 	isTyped := e.Value != "" && browser.Attribute(e.DOM.Get("target"), "type") == "text"
-	if isTyped && !changesQuestion && store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Stale {
+	if isTyped && !changesQuestion && p.Use(view.PlanPanel, p.PlanRequest()).Stale {
 		v.awaitAnswer()
 	}
 }

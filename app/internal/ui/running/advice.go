@@ -3,7 +3,6 @@ package running
 import (
 	"strings"
 
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 )
@@ -14,7 +13,7 @@ import (
 func (v *View) updateRemedy(s *state) {
 	s.remedy.Stale = true
 	if s.Running != nil && s.HasForecast && !s.stale && s.mayHaveRemedy() {
-		if s.remedy = store.Use(s.page.Store, view.RemedyPanel, s.page.RunningRequest()); !s.remedy.Stale {
+		if s.remedy = s.page.Use(view.RemedyPanel, s.page.RunningRequest()); !s.remedy.Stale {
 			v.remedy = s.remedy.Data
 		}
 	}

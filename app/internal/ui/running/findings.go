@@ -99,7 +99,7 @@ func (s *state) freeOptions() any {
 	p := s.page
 	result := store.Result[view.FreeSpace]{Stale: true}
 	if !s.forecast.Stale && s.problems == nil {
-		result = store.Use(p.Store, view.FreeSpacePanel, p.FreeRequest())
+		result = p.Use(view.FreeSpacePanel, p.FreeRequest())
 	}
 	free := cmp.Or(result.Data, &view.FreeSpace{})
 	var options []any

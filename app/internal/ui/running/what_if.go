@@ -113,7 +113,7 @@ func (s *state) servicesButton() any {
 func (s *state) services() ui.Node {
 	p := s.page
 	return p.Dialog(actServices, "Managed services", func() any {
-		check := store.Use(p.Store, view.ServicesPanel, p.RunningRequest())
+		check := p.Use(view.ServicesPanel, p.RunningRequest())
 		if check.Stale {
 			return ui.Working()
 		}

@@ -133,7 +133,7 @@ func (d *Dialog) figure(p *ui.Page, shared store.SharedLink) store.Result[view.C
 		r.Options = r.Options.With(link.At, p.Cursor.Text())
 	}
 	r.Options = r.Options.With(view.CardSite, browser.SiteURL()).With(view.CardFields, strings.Join(d.fields, ","))
-	return store.Use(p.Store, view.CardPanel, r)
+	return p.Use(view.CardPanel, r)
 }
 
 // figureSection draws the preview and the snippets of the figure. Outdated snippets are never offered.

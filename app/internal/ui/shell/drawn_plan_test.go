@@ -72,7 +72,7 @@ func (v *visitor) answer() *view.Plan {
 	if !store.WithMeasuredRetentions(*v.Plan).Equal(*v.Plan) || v.LacksUnit() { // the form asks for a value
 		return nil
 	}
-	plan := store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data
+	plan := v.Use(view.PlanPanel, v.PlanRequest()).Data
 	if plan.Problems != nil || plan.Incomplete {
 		return nil
 	}
@@ -132,7 +132,7 @@ func (p *planner) enterTogether(keys []string) (left []string) {
 		var problems []view.Problem
 		if p.attempt(func() {
 			p.SetFields("", fields...)
-			problems = store.Use(p.Store, view.PlanPanel, p.PlanRequest()).Data.Problems
+			problems = p.Use(view.PlanPanel, p.PlanRequest()).Data.Problems
 		}) {
 			break
 		}

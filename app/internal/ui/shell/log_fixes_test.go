@@ -73,7 +73,7 @@ func TestATriedStorageHasAFigure(t *testing.T) {
 	v.use(v.fixes()[0], "")
 	r := v.CardRequest(v.SharedLink(), "")
 	r.Options = r.Options.With(view.CardSite, "https://example.org/")
-	assert.Empty(t, store.Use(v.Store, view.CardPanel, r).Data.Problems)
+	assert.Empty(t, v.Use(view.CardPanel, r).Data.Problems)
 }
 
 func TestNewPartitionsNameTheirBroker(t *testing.T) {

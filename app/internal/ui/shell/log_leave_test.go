@@ -117,7 +117,7 @@ func TestGuardsTheLogOfAMeasuredTopicStartsFromItsScan(t *testing.T) {
 	v := visit(t, store.StartOf(view.RunningView))
 	v.OpenRunning([]view.File{{Name: "broker-1.txt", Data: scan}})
 	v.SetWhatIfs("", view.Pair{Key: "orders:retention.ms", Value: "1d"})
-	plan := store.Use(v.Store, view.ScanPlanPanel, v.RunningRequest()).Data.Document
+	plan := v.Use(view.ScanPlanPanel, v.RunningRequest()).Data.Document
 	assertMeasured := func(from string) {
 		assert.Regexp(t, `frees about [56]\d(\.\d)? MiB of today's 100 MiB`, plain(v.text("sentence")), from)
 		assert.Contains(t, plain(v.text(view.PartTodayTotal)), "50.0 MiB in 4 segments", from)

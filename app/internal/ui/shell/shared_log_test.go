@@ -100,7 +100,7 @@ func TestLogOfAScannedTopicKeepsTheMetadataTopic(t *testing.T) {
 			assert.Equal(t, isAtRisk, strings.Contains(v.text("sentence"), "At risk"), "%s, %s", from, metadata)
 			assert.Equal(t, isAtRisk, strings.Contains(v.allText(), "Keep metadata for 92 days"), "%s, %s", from, metadata)
 		}
-		plan := store.Use(v.Store, view.ScanPlanPanel, v.RunningRequest()).Data.Document
+		plan := v.Use(view.ScanPlanPanel, v.RunningRequest()).Data.Document
 		v.Open(v.ScannedAddress(0))
 		v.render()
 		assertVerdict("the scan")
@@ -177,7 +177,7 @@ func TestLogAgreesWithItsPlan(t *testing.T) {
 			t.Parallel()
 			t.Log(cluster, topics)
 			v := planOf(t, cluster, topics...)
-			plan := store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data.Brief
+			plan := v.Use(view.PlanPanel, v.PlanRequest()).Data.Brief
 			require.NotEmpty(t, plan.Headline, v.allText())
 			address := v.Address()
 			for row, topic := range topics {
@@ -219,8 +219,8 @@ func assertSameInstance(t *testing.T, v *visitor, plan view.Brief) {
 	if strings.Contains(plan.Headline.String(), "deletes records early") {
 		topic := regexp.MustCompile(`topic-\d|, not [^,]+`) // of two that keep records equally long, a log names its own
 		assert.Equal(t, topic.ReplaceAllString(plan.Headline.String(), ""), topic.ReplaceAllString(log.Headline.String(), ""))
-		assert.Empty(t, *store.Use(v.Store, view.FixesPanel, v.Request()).Data, "no finding rests on Kafka's own deletion")
-		assert.Empty(t, store.Use(v.Store, view.AnswerPanel, v.Request(link.Baseline)).Data.Figures)
+		assert.Empty(t, *v.Use(view.FixesPanel, v.Request()).Data, "no finding rests on Kafka's own deletion")
+		assert.Empty(t, v.Use(view.AnswerPanel, v.Request(link.Baseline)).Data.Figures)
 		assert.Empty(t, v.text("results"))
 	}
 	today := v.State
@@ -252,7 +252,7 @@ func TestPlanAppliesAFixOfTheTotalStorage(t *testing.T) {
 		require.Equal(t, "storage", v.fixes()[0].attribute("data-key"), service)
 		v.use(v.fixes()[0], "")
 		assert.Empty(t, v.Plan.Cluster.Get("disk"), service)
-		assert.Equal(t, view.OK, store.Use(v.Store, view.PlanPanel, v.PlanRequest()).Data.Level, "%s: %s", service, v.text("sentence"))
+		assert.Equal(t, view.OK, v.Use(view.PlanPanel, v.PlanRequest()).Data.Level, "%s: %s", service, v.text("sentence"))
 	}
 }
 

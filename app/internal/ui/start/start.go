@@ -38,7 +38,7 @@ func Render(p *ui.Page) ui.Node {
 		{Key: view.StartGrowth, Value: store.GrowthExample.Link()},
 		{Key: view.StartPartition, Value: store.StartOf(link.PartitionView)},
 	}
-	figures := cmp.Or(store.Use(p.Store, view.StartPanel, view.Request{Options: examples}).Data, &view.Start{})
+	figures := cmp.Or(p.Use(view.StartPanel, view.Request{Options: examples}).Data, &view.Start{})
 	return ui.El("main.start#answer", ui.Attrs{"tabindex", "-1"},
 		ui.El("div", ui.El("h1", view.Sprintf("See how %s fills your disks", view.Strong("Apache Kafka"))),
 			ui.El("p.claim", "A disk usage calculator that simulates every segment.")),

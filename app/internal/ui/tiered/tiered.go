@@ -27,12 +27,12 @@ func answerRequest(p *ui.Page) view.Request {
 
 // Metadata returns the check of the metadata topic.
 func Metadata(p *ui.Page) store.Result[view.Metadata] {
-	return store.Use(p.Store, view.MetadataPanel, p.Request(link.MoreTopics, link.TieredTopics))
+	return p.Use(view.MetadataPanel, p.Request(link.MoreTopics, link.TieredTopics))
 }
 
 // Render draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) Render(p *ui.Page) ui.Layout {
-	answer := store.Use(p.Store, view.TieredPanel, answerRequest(p))
+	answer := p.Use(view.TieredPanel, answerRequest(p))
 	if answer.Data == nil {
 		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: p.TrialForm()}
 	}
@@ -62,7 +62,7 @@ func YieldsToMetadata(p *ui.Page, b *view.Brief) bool {
 // outageEffect says what the selected outage does, or returns nil if there is none.
 func outageEffect(p *ui.Page, answer *view.Tiered) view.Words {
 	if answer.Outage != nil && answer.HasDisk {
-		if disk := store.Use(p.Store, view.OutageDiskPanel, answerRequest(p)); !disk.Stale {
+		if disk := p.Use(view.OutageDiskPanel, answerRequest(p)); !disk.Stale {
 			return slices.Concat(answer.Outage, *disk.Data)
 		}
 	}
@@ -73,7 +73,7 @@ func outageEffect(p *ui.Page, answer *view.Tiered) view.Words {
 func Detail(p *ui.Page) []any {
 	var outage view.Words
 	var disabled any
-	if answer := store.Use(p.Store, view.TieredPanel, answerRequest(p)).Data; answer != nil {
+	if answer := p.Use(view.TieredPanel, answerRequest(p)).Data; answer != nil {
 		outage = outageEffect(p, answer)
 		if answer.Disabled != nil {
 			disabled = ui.El("div#not-tiered", ui.Notice(*answer.Disabled))
@@ -87,7 +87,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 	if name == link.PartMetadata {
 		return metadataSection(p, true)
 	}
-	answer := store.Use(p.Store, view.TieredPanel, answerRequest(p)).Data
+	answer := p.Use(view.TieredPanel, answerRequest(p)).Data
 	if answer == nil {
 		return ui.Working()
 	}
@@ -104,12 +104,12 @@ func (v *View) Part(p *ui.Page, name string) any {
 	if p.Shows("lane-table") {
 		chart.Index = 1
 	}
-	lanes := store.Use(p.Store, view.LanesPanel, chart)
-	data := ui.TimelineData{Title: ui.ExampleTitle("Local and remote usage", answer.Example), Stale: lanes.Stale, Cursor: store.Use(p.Store, view.LanesCursorPanel, cursor).Data}
+	lanes := p.Use(view.LanesPanel, chart)
+	data := ui.TimelineData{Title: ui.ExampleTitle("Local and remote usage", answer.Example), Stale: lanes.Stale, Cursor: p.Use(view.LanesCursorPanel, cursor).Data}
 	if lanes.Data == nil {
 		return p.Timeline.Render(data)
 	}
-	p.Shown, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
+	p.Drawn, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
 	data.Controls, data.Overlay = v.outages.fields(p), v.outages.handles(p, lanes.Data)
 	return ui.El("div.stack.tight#lanes", p.Timeline.Render(data),
 		p.Disclosure("lane-table", "Chart as a table", func() any { return ui.Table(&lanes.Data.Table) }))

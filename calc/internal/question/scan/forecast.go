@@ -157,7 +157,7 @@ func (m *model) forecast(progress Progress) bool {
 	f := m.newForecaster()
 	for _, t := range m.topics {
 		// The expected size is cached across what-ifs. It belongs to the whole topic, so its key has no partition.
-		t.expected = remember(m, t, memoKey{partition: -1, planned: t.planned, rate: t.rate}, func() Range {
+		t.expected = m.remember(t, memoKey{partition: -1, planned: t.planned, rate: t.rate}, func() Range {
 			f.setExpected(t)
 			return t.expected
 		})

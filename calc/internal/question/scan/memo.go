@@ -30,7 +30,7 @@ type memoKey struct {
 }
 
 // remember returns the result of compute for a topic or one of its logs. It computes it only once.
-func remember[T any](m *model, t *topic, key memoKey, compute func() T) T {
+func (m *model) remember[T any](t *topic, key memoKey, compute func() T) T {
 	key.topic = t.Name
 	key.today = t.today
 	key.keyBytes = t.keyBytes

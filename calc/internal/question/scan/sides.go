@@ -47,7 +47,7 @@ func (f *forecaster) continuation(r *replica, c *config) *continuation {
 func (c *continuation) on(side traffic.Side) sizes {
 	p := c.replica.partition
 	key := memoKey{partition: p.ID, broker: c.log.Broker, dir: c.log.Dir, planned: *c.config, rate: p.rate, side: side}
-	return remember(c.model, p.topic, key, func() sizes {
+	return c.model.remember(p.topic, key, func() sizes {
 		r := c.runOn(side)
 		if side == traffic.High && r.isLike(c.runOn(traffic.Mean)) { // this saves a simulation
 			return c.on(traffic.Mean)
