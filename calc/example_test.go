@@ -20,7 +20,7 @@ func TestValidSettingsAreNotRefusedForTheExample(t *testing.T) {
 		"kafka.version=2.8 cleanup.policy=compact segment.ms=30000 segment.bytes=1000 delete.retention.ms=100": "1B/s",
 	} {
 		var in calc.Input
-		for _, setting := range strings.Fields(settings) {
+		for setting := range strings.FieldsSeq(settings) {
 			key, value, _ := strings.Cut(setting, "=")
 			require.NoError(t, in.Set(key, value))
 		}
@@ -42,7 +42,7 @@ func TestOnlyTheExampleThroughputIsLowered(t *testing.T) {
 		"cleanup.policy=compact record.keys=1000000 log.cleaner.dedupe.buffer.size=1kB": "log.cleaner.dedupe.buffer.size",
 	} {
 		var in calc.Input
-		for _, setting := range strings.Fields(settings) {
+		for setting := range strings.FieldsSeq(settings) {
 			key, value, _ := strings.Cut(setting, "=")
 			require.NoError(t, in.Set(key, value))
 		}

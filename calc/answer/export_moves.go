@@ -24,7 +24,7 @@ type Moves struct {
 }
 
 func movesOf(r rollout.Reassignment) Moves {
-	m := Moves{Output: export.Output{Text: r.File, Warnings: r.Warnings, Incomplete: r.Incomplete}, Summary: r.Summary}
+	m := Moves{Text: r.File, Warnings: r.Warnings, Incomplete: r.Incomplete, Summary: r.Summary}
 	for _, step := range r.Steps {
 		m.Steps = append(m.Steps, PlacementStep(step))
 	}

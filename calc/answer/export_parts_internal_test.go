@@ -29,7 +29,7 @@ func ordersChange(running, before, after string) *TopicChange {
 }
 
 func undoOf(t *TopicChange) string {
-	e := Exported{Output: export.Output{Text: "the change"}}
+	e := Exported{Text: "the change"}
 	e.addUndo(t, export.KafkaConfigs)
 	return strings.Join(e.Flat().Warnings, " ")
 }

@@ -27,7 +27,7 @@ func withSeries(settings string, rates ...int64) *answer.Scenario {
 		for i, rate := range rates {
 			series.Pieces = append(series.Pieces, kafkaconf.Piece{At: units.Millis(i) * 6 * units.Hour, Length: 6 * units.Hour, Amount: rate * 1e6 * 6 * 3600})
 		}
-		in.Series, in.SeriesScope = &inventory.Series{Series: series, Place: inventory.Place{File: "series.csv"}}, "topic"
+		in.Series, in.SeriesScope = &inventory.Series{Series: series, File: "series.csv"}, "topic"
 	}
 	return answer.Load(in)
 }
@@ -251,7 +251,7 @@ func TestRunningTopicsReceiveTheRestOfASpecifiedTotal(t *testing.T) {
 	for total, want := range map[string]string{"1.3MB/s": answer.StatusOK, "20MB/s": answer.StatusUnknown} {
 		s := answer.Load(answer.Input{
 			Files: running[:2], Settings: pairs("disk=1TB horizon=30d cluster.produce=" + total),
-			Series: &inventory.Series{Series: series, Place: inventory.Place{File: "series.csv"}}, SeriesScope: "topic",
+			Series: &inventory.Series{Series: series, File: "series.csv"}, SeriesScope: "topic",
 		})
 		assert.Equal(t, want, ask(t, s, answer.Cluster{AnswerOnly: true}).Brief().Status, "a series of %s", total)
 	}

@@ -127,7 +127,7 @@ func askForAge(d *brief.Draft, open brief.Open, risk brief.Part, several bool, d
 	if _, isUsage := own.Fact.(brief.Usage); isUsage {
 		young.Holds.Only = own.Only
 	} else {
-		fact.Fact = brief.Usage{Disk: brief.FullestLogDir, Amount: brief.Amount{Bytes: disk.Peak, Size: disk.Size}, Basis: brief.Peak}
+		fact.Fact = brief.Usage{Disk: brief.FullestLogDir, Bytes: disk.Peak, Size: disk.Size, Basis: brief.Peak}
 		if own.Verdict == nil { // the risk comes before the answer to another question
 			young.Says = own
 		}

@@ -225,7 +225,7 @@ func hasVerdictIfSteady(verdict answer.Brief) bool {
 
 // verdictWith answers the card's question with another value of a field. The result has no status if that value is invalid.
 func (b *builder) verdictWith(f fields.Field, value string) (none answer.Brief) {
-	trial := &builder{Card: Card{View: b.View}, yield: b.yield}
+	trial := &builder{View: b.View, yield: b.yield}
 	trial.ctx, trial.cancel = context.WithCancel(context.Background())
 	defer trial.cancel()
 	state, _ := link.Parse(b.Fragment)

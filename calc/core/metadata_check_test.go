@@ -384,7 +384,7 @@ func TestBadTieredInput(t *testing.T) {
 		{"remote.storage.enable", "is not tiered", "remote.storage.enable=false"},
 	} {
 		in := given(t, "remote.storage.enable", "true", "horizon", "1d")
-		for _, pair := range strings.Fields(c.pairs) {
+		for pair := range strings.FieldsSeq(c.pairs) {
 			key, value, _ := strings.Cut(pair, "=")
 			_ = in.Set(key, strings.ReplaceAll(value, ";", " "))
 		}

@@ -14,7 +14,7 @@ import (
 // inputOf reads key=value pairs separated by spaces. A | in a value stands for a space.
 func inputOf(pairs string) Input {
 	var in Input
-	for _, pair := range strings.Fields(pairs) {
+	for pair := range strings.FieldsSeq(pairs) {
 		key, value, _ := strings.Cut(pair, "=")
 		_ = in.Set(key, strings.ReplaceAll(value, "|", " "))
 	}

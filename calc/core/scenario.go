@@ -117,7 +117,6 @@ func (r *resolver) brokers(s *Scenario) int64 {
 
 // Problems splits an error of this package into its [*FieldError]s.
 func Problems(err error) []*units.FieldError {
-	var one *units.FieldError
 	if many, ok := err.(interface{ Unwrap() []error }); ok {
 		var all []*units.FieldError
 		for _, e := range many.Unwrap() {
@@ -125,7 +124,7 @@ func Problems(err error) []*units.FieldError {
 		}
 		return all
 	}
-	if errors.As(err, &one) {
+	if one, ok := errors.AsType[*units.FieldError](err); ok {
 		return []*units.FieldError{one}
 	}
 	return nil

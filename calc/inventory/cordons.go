@@ -32,6 +32,6 @@ func (m *merger) addCordon(file string, id int32, list string, level Level) {
 		m.inv.Cordons = map[int32]Setting{}
 	}
 	if level >= m.inv.Cordons[id].Level {
-		m.inv.Cordons[id] = Setting{Key: cordonedDirs, Value: list, Level: level, Place: Place{File: file}}
+		m.inv.Cordons[id] = Setting{Key: cordonedDirs, Value: list, Level: level, File: file}
 	}
 }

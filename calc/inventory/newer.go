@@ -185,8 +185,8 @@ func (m *merger) noteReplaced(older, next Place, command string, partly bool) {
 		name = "the same file"
 	}
 	n := Notice{
-		Text:  newer.Replaces(command, name, partly),
-		Place: Place{File: next.File}, Other: older, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,
+		Text: newer.Replaces(command, name, partly),
+		File: next.File, Other: older, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced,
 	}
 	if !partly {
 		n.Subject = command

@@ -56,14 +56,14 @@ type part struct {
 func partsOf(s Source) (parts []*part, skipped []kafkaconf.Notice) {
 	outputs, files, err := paste.Split(s.Name, s.Data, Detect)
 	if err != nil {
-		return []*part{{content: content{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}}, nil
+		return []*part{{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}, nil
 	}
 	if len(outputs) == 1 && outputs[0].Dir == "" && files == nil {
 		return []*part{{Source: s}}, nil
 	}
 	own, skipped, err := collectedOutputs(files)
 	if err != nil {
-		return []*part{{content: content{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}}, nil
+		return []*part{{Document: &Document{Format: Detect(s.Data, s.Name), Err: err}}}, nil
 	}
 	outputs = append(outputs, own...)
 	slices.SortStableFunc(outputs, func(a, b *shell.Output) int { return cmp.Compare(a.First, b.First) })

@@ -235,7 +235,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 			add(Segments, f.Name, "individual segments")
 		}
 		if list := items[f.Name]; list != nil && f.Format != snapshot.Format { // no question uses all of a snapshot
-			n := Notice{Text: fmt.Sprintf("not used in this result: %s", textfmt.And(list)), Place: Place{File: f.Name}, Kind: kafkaconf.Unused}
+			n := Notice{Text: fmt.Sprintf("not used in this result: %s", textfmt.And(list)), File: f.Name, Kind: kafkaconf.Unused}
 			if !decisive[f.Name] {
 				n.Effect = kafkaconf.Harmless
 			}

@@ -32,7 +32,7 @@ func findTable(lines []numberedLine) table {
 	}
 	var best table
 	for i := range len(delimiters) {
-		t := table{Splitter: tabular.Splitter{Delimiter: delimiters[i]}, clockColumn: -1}
+		t := table{Delimiter: delimiters[i], clockColumn: -1}
 		t.read(lines)
 		if i == 0 || t.readable > best.readable || t.readable == best.readable && t.named && !best.named {
 			best = t

@@ -80,7 +80,8 @@ func TestCompareUTF16(t *testing.T) {
 	assert.Zero(t, hashorder.Compare("rack", "rack"))
 }
 
-func text(s string) *string { return &s }
+//go:fix inline
+func text(s string) *string { return new(s) }
 
 // log.dirs as a broker reads it.
 func TestParseLogDirs(t *testing.T) {
@@ -91,26 +92,26 @@ func TestParseLogDirs(t *testing.T) {
 		paths   string // with | between, or the error
 		ignored string
 	}{
-		{40301, text("/a,/b"), text("/c"), "/a|/b", ""},
-		{40301, nil, text("/c"), "/c", ""},
+		{40301, new("/a,/b"), new("/c"), "/a|/b", ""},
+		{40301, nil, new("/c"), "/c", ""},
 		{40301, nil, nil, "/tmp/kafka-logs", ""},
-		{40301, nil, text("/c,/d"), "/c|/d", ""},
-		{40301, text(" /a ,\t/b "), nil, "/a|/b", ""},
-		{40301, text("/a/,//b///c//"), nil, "/a|/b/c", ""},
-		{40301, text("logs,./x"), nil, "/opt/kafka/logs|/opt/kafka/./x", ""},
-		{40301, text("/a,/b,"), nil, "!ConfigException: Configuration 'log.dirs' values must not be empty", ""},
-		{40301, text("/a,,/b"), nil, "!values must not be empty", ""},
-		{40301, text(""), nil, "!must not be empty", ""},
-		{40301, text("/a,/b,/a"), nil, "/a|/b", "/a"},
-		{40301, text("/a,/a/"), nil, "!KafkaException: Duplicate log directory found: /a, /a/", ""},
-		{40301, text("/a,/x/../a"), nil, "!Duplicate log directory found", ""},
-		{40301, text("logs,/opt/kafka/logs"), nil, "!Duplicate log directory found", ""},
-		{40101, text("/a,/b,"), nil, "/a|/b", ""},
-		{40101, text(",/a,, /b"), nil, "/a|/b", ""},
-		{40101, text("/a, /b "), nil, "/a|/b ", ""},
-		{40101, text("/a,/b,/a"), nil, "!Duplicate log directory found", ""},
-		{40101, text(","), nil, "!At least one log directory must be defined", ""},
-		{40101, text(""), text("/a"), "!At least one log directory must be defined", ""},
+		{40301, nil, new("/c,/d"), "/c|/d", ""},
+		{40301, new(" /a ,\t/b "), nil, "/a|/b", ""},
+		{40301, new("/a/,//b///c//"), nil, "/a|/b/c", ""},
+		{40301, new("logs,./x"), nil, "/opt/kafka/logs|/opt/kafka/./x", ""},
+		{40301, new("/a,/b,"), nil, "!ConfigException: Configuration 'log.dirs' values must not be empty", ""},
+		{40301, new("/a,,/b"), nil, "!values must not be empty", ""},
+		{40301, new(""), nil, "!must not be empty", ""},
+		{40301, new("/a,/b,/a"), nil, "/a|/b", "/a"},
+		{40301, new("/a,/a/"), nil, "!KafkaException: Duplicate log directory found: /a, /a/", ""},
+		{40301, new("/a,/x/../a"), nil, "!Duplicate log directory found", ""},
+		{40301, new("logs,/opt/kafka/logs"), nil, "!Duplicate log directory found", ""},
+		{40101, new("/a,/b,"), nil, "/a|/b", ""},
+		{40101, new(",/a,, /b"), nil, "/a|/b", ""},
+		{40101, new("/a, /b "), nil, "/a|/b ", ""},
+		{40101, new("/a,/b,/a"), nil, "!Duplicate log directory found", ""},
+		{40101, new(","), nil, "!At least one log directory must be defined", ""},
+		{40101, new(""), new("/a"), "!At least one log directory must be defined", ""},
 	} {
 		given := "none"
 		if c.dirs != nil {

@@ -109,7 +109,7 @@ func TestDanglingStays(t *testing.T) {
 // Samples are added where what dangles changes, and none is lost or put out of order.
 func TestDangerMarksSamples(t *testing.T) {
 	at := func(t units.Millis, remote units.Bytes) laneSample {
-		return laneSample{sample: sample{at: t}, remote: remote}
+		return laneSample{at: t, remote: remote}
 	}
 	d := Danger{Restart: 15, Windows: []core.Window{{Log: 10, Lost: 5, Deleted: 20}, {Log: 7, Lost: 16, Deleted: 30}}}
 	var got [][3]int64

@@ -1,5 +1,7 @@
 package report
 
+import "slices"
+
 import "strconv"
 
 // Paths use whole numbers: a plot is 10,000 units wide, and a pixel is ten units high. They stretch with the plot
@@ -96,8 +98,8 @@ func area(upper, lower []point) string {
 	for _, q := range upper {
 		p.to(q.x, q.y)
 	}
-	for i := len(lower) - 1; i >= 0; i-- {
-		p.to(lower[i].x, lower[i].y)
+	for _, l := range slices.Backward(lower) {
+		p.to(l.x, l.y)
 	}
 	p.close()
 	return p.String()

@@ -31,7 +31,7 @@ func TestWordsCanBeReadAloud(t *testing.T) {
 	}
 	for i, given := range more {
 		in := core.Defaults()
-		for _, pair := range strings.Fields(given) {
+		for pair := range strings.FieldsSeq(given) {
 			key, value, _ := strings.Cut(pair, "=")
 			_ = in.Set(key, value)
 		}

@@ -382,8 +382,8 @@ func TestManyHaveNoPointers(t *testing.T) {
 	pointers = func(t reflect.Type) bool {
 		switch t.Kind() {
 		case reflect.Struct:
-			for i := range t.NumField() {
-				if pointers(t.Field(i).Type) {
+			for field := range t.Fields() {
+				if pointers(field.Type) {
 					return true
 				}
 			}

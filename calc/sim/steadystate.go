@@ -156,12 +156,10 @@ func (w *steadyState) enter(r *runner, stop Millis) bool {
 	e, c, p := &f.uniform, &l.config, &l.producers
 	*w = steadyState{
 		sim: s, log: l, run: f, firstStamp: f.at + f.clock, size: f.bytes, done: f.done, groups: w.groups,
-		pattern: pattern{
-			at: f.at, num: uint64(f.IntervalNum), den: uint64(f.IntervalDen), clock: f.clock,
-			full: e.full, gap: e.gap, entries: e.entries, stepped: e.stepped, span: Offset(e.full * f.Records),
-			bytes: f.bytes * Bytes(e.full), rest: f.bytes * Bytes(e.full-e.entries*e.gap),
-			interval: c.IndexIntervalBytes, capacity: c.SegmentIndexBytes,
-		},
+		at: f.at, num: uint64(f.IntervalNum), den: uint64(f.IntervalDen), clock: f.clock,
+		full: e.full, gap: e.gap, entries: e.entries, stepped: e.stepped, span: Offset(e.full * f.Records),
+		bytes: f.bytes * Bytes(e.full), rest: f.bytes * Bytes(e.full-e.entries*e.gap),
+		interval: c.IndexIntervalBytes, capacity: c.SegmentIndexBytes,
 		front: r.front, onDisk: r.onDisk, now: l.now, halt: s.tasks.copying.at,
 		shift: l.epoch - min(c.RetentionMs, Never/2), sizeLimit: c.RetentionBytes, delay: c.FileDeleteDelayMs, withoutSnapshot: -1,
 	}

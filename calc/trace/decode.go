@@ -58,7 +58,7 @@ type decoder struct {
 
 // document reads the whole file. Its fields can be in any order, so [complete] handles those that depend on others.
 func (d *decoder) document() *Trace {
-	t := &Trace{Setup: Setup{Epoch: defaultNow, StopAfterEvents: -1, RowLimit: -1}, Order: Order}
+	t := &Trace{Epoch: defaultNow, StopAfterEvents: -1, RowLimit: -1, Order: Order}
 	format := ""
 	d.given = make(map[string]bool)
 	d.Object(func(key string) bool {

@@ -2,6 +2,7 @@ package trace
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -14,9 +15,7 @@ func document(fields map[string]string) string {
 	own := map[string]string{
 		"format": `"kafka-log-scenario/1"`, "name": `"x"`, "until_ms": `100000`, "steps": `[]`,
 	}
-	for key, value := range fields {
-		own[key] = value
-	}
+	maps.Copy(own, fields)
 	var parts []string
 	for _, key := range []string{"format", "kafka_version", "name", "description", "epoch_ms", "topic", "broker", "order",
 		"sample_every_ms", "until_ms", "stop_after_events", "row_limit", "steps", "events", "samples", "extra"} {

@@ -266,7 +266,7 @@ func appendStep(at int64, a sim.Append, key int64, values []int64) Step {
 	} else {
 		a.Cycle = sizes
 	}
-	return Step{Step: sim.Step{At: units.Millis(at), Do: a}, Key: key, Values: values}
+	return Step{At: units.Millis(at), Do: a, Key: key, Values: values}
 }
 
 // change draws a setting that changes while the log runs.
@@ -362,7 +362,7 @@ func (g *generator) others(last int64) []Step {
 				at = at / g.period * g.period
 			}
 			do, changed := draw()
-			steps = append(steps, Step{Step: sim.Step{At: units.Millis(at), Do: do}, Changed: changed})
+			steps = append(steps, Step{At: units.Millis(at), Do: do, Changed: changed})
 		}
 	}
 	add(350, 3, func() (sim.Action, Settings) { return sim.Configure{}, g.change() })
@@ -387,7 +387,7 @@ func (g *generator) scenario() Setup {
 	steps = append(steps, g.others(last)...)
 	if g.tiered {
 		period := max(1, g.one(30*second, g.check/3, g.check, g.span/50), g.span/2000)
-		steps = append(steps, Step{Step: sim.Step{Do: sim.CopyEvery{Period: units.Millis(period)}}})
+		steps = append(steps, Step{Do: sim.CopyEvery{Period: units.Millis(period)}})
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return int(min(1, max(-1, a.At-b.At))) })
 	steps, down := whileUp(steps)
@@ -397,7 +397,7 @@ func (g *generator) scenario() Setup {
 		option{2, func() int64 { return g.untilEmpty(topic) }})
 	if !g.tiered && g.chance(40) { // the recorder would keep copying
 		deleted := g.one(until, max(last, down))
-		steps = append(steps, Step{Step: sim.Step{At: units.Millis(deleted), Do: sim.DeleteTopic{}}})
+		steps = append(steps, Step{At: units.Millis(deleted), Do: sim.DeleteTopic{}})
 		until = deleted + g.one(0, minute-1, minute, 2*minute)
 	}
 	return Setup{

@@ -194,7 +194,7 @@ func (g *compactedGenerator) changes(last int64) (steps []Step) {
 		for n := g.between(1, most); n > 0; n-- {
 			if at := g.between(0, last); g.chance(perMille) {
 				do, changed := draw()
-				steps = append(steps, Step{Step: sim.Step{At: units.Millis(g.one(at, at/g.backoff*g.backoff)), Do: do}, Changed: changed})
+				steps = append(steps, Step{At: units.Millis(g.one(at, at/g.backoff*g.backoff)), Do: do, Changed: changed})
 			}
 		}
 	}
@@ -208,8 +208,8 @@ func (g *compactedGenerator) changes(last int64) (steps []Step) {
 	add(150, 2, func() (sim.Action, Settings) { return sim.Restart{Down: units.Millis(g.one(0, 1, g.time(1)))}, nil })
 	if at := g.between(0, last); g.chance(100) {
 		steps = append(steps,
-			Step{Step: sim.Step{At: units.Millis(at), Do: sim.HighWatermark{Offset: freezeHere}}},
-			Step{Step: sim.Step{At: units.Millis(min(last, at+g.time(5))), Do: sim.HighWatermark{Offset: followLogEnd}}})
+			Step{At: units.Millis(at), Do: sim.HighWatermark{Offset: freezeHere}},
+			Step{At: units.Millis(min(last, at+g.time(5))), Do: sim.HighWatermark{Offset: followLogEnd}})
 	}
 	return steps
 }
@@ -232,7 +232,7 @@ func (g *compactedGenerator) scenario() Setup {
 	}
 	if policy, _ := topic.Get("cleanup.policy"); policy == "delete" {
 		changes = append(changes, Step{
-			Step: sim.Step{At: units.Millis(g.between(0, last/2)), Do: sim.Configure{}}, Changed: Settings{{"cleanup.policy", "compact,delete"}},
+			At: units.Millis(g.between(0, last/2)), Do: sim.Configure{}, Changed: Settings{{"cleanup.policy", "compact,delete"}},
 		})
 	}
 	steps = append(steps, changes...)

@@ -49,7 +49,7 @@ func TestOrderOfCreationIsComparedOnlyWithItsJava(t *testing.T) {
 		java, leaders string
 		agrees        bool
 	}{{"17", same, true}, {"17", swapped, false}, {"25", swapped, true}, {"25", oneMissing, false}} {
-		c := placementRun{options: options{kafka: "4.3.1", keep: t.TempDir()}, directory: t.TempDir(), stdout: io.Discard}
+		c := placementRun{kafka: "4.3.1", keep: t.TempDir(), directory: t.TempDir(), stdout: io.Discard}
 		copied := strings.Replace(string(data), `"java_version":"17"`, `"java_version":"`+each.java+`"`, 1)
 		copied = firstTwoLeaders.ReplaceAllString(copied, each.leaders)
 		require.NoError(t, os.Mkdir(filepath.Join(c.directory, "traces"), 0o755))

@@ -31,8 +31,8 @@ func TestBriefIsAsDocumented(t *testing.T) {
 func screenOf(t *testing.T, command string) (string, answer.Brief) {
 	text, code := runCommand(t, strings.Fields(command+" --strict"))
 	b := briefOf(t, command)
-	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	for _, line := range lines {
+	lines := strings.SplitSeq(strings.TrimSuffix(text, "\n"), "\n")
+	for line := range lines {
 		assert.LessOrEqual(t, utf8.RuneCountInString(line), 80, "%s\n%s", command, line)
 	}
 	assert.NotContains(t, text, "\x1b", command)

@@ -28,7 +28,7 @@ func TestRealBrokersCancelAMoveThatDoesNotFit(t *testing.T) {
 			"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",
 		},
 	})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 10 * time.Minute}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: 10 * time.Minute}
 	script := scriptRun{path: c.InstallTools(t, publicTempDir(t)) + ":" + os.Getenv("PATH"), home: publicTempDir(t)}
 	defer c.stopWriters()
 	before := map[string][]int32{"single-0": {1}, "single-1": {2}, "double-0": {1, 2}}

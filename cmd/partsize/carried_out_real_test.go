@@ -55,7 +55,7 @@ func TestRealBrokersCarryOutAComparison(t *testing.T) {
 		"offsets.topic.num.partitions=6", "offsets.topic.replication.factor=1", "auto.create.topics.enable=false",
 		"log.cleaner.dedupe.buffer.size=8388608", "broker.session.timeout.ms=30000", "initial.broker.registration.timeout.ms=180000",
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}}
 	defer c.stopWriters()
 	create := func(topic string, size int, retention string, replicas ...[]int32) {
 		kafkatest.CreateTopic(t, c.Client, topic, replicas, "retention.ms="+retention)
@@ -109,7 +109,7 @@ func TestRealBrokersMoveASingleReplicaWithoutStoppingWrites(t *testing.T) {
 		"min.insync.replicas=2", "auto.create.topics.enable=false", "log.cleaner.dedupe.buffer.size=8388608",
 		"broker.session.timeout.ms=30000", "initial.broker.registration.timeout.ms=180000",
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 10 * time.Minute}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: 10 * time.Minute}
 	defer c.stopWriters()
 	for topic, configs := range map[string][]string{"inherits": nil, "overrides": {"min.insync.replicas=2"}, "raised": nil} {
 		kafkatest.CreateTopic(t, c.Client, topic, [][]int32{{removed}}, configs...)

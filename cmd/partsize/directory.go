@@ -331,7 +331,7 @@ func (ds *directories) read(sources []inventory.Source, options inventory.Option
 	for _, s := range others {
 		if kafkafile.IsSpreadsheet(s) && !slices.ContainsFunc(inv.Warnings, func(n inventory.Notice) bool { return n.File == s.Name }) {
 			inv.Warnings = append(inv.Warnings, inventory.Notice{
-				Text: "the table of topics is not read; to read it, specify it as an argument", Place: inventory.Place{File: s.Name},
+				Text: "the table of topics is not read; to read it, specify it as an argument", File: s.Name,
 				Effect: kafkaconf.Incomplete, Kind: kafkaconf.UnreadFile, Subject: s.Name, Digest: kafkafile.Digest(string(s.Data)),
 			})
 		}

@@ -34,7 +34,7 @@ func TestRealBrokersShowAFloodInEveryOutput(t *testing.T) {
 		"auto.create.topics.enable=false", "log.cleaner.dedupe.buffer.size=8388608", "log.segment.bytes=1048576",
 		"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}}
 	defer c.stopWriters()
 	script := scriptRun{path: c.InstallTools(t, publicTempDir(t)) + ":" + os.Getenv("PATH"), home: publicTempDir(t)}
 	collect := func() (outputs []string) {
@@ -101,7 +101,7 @@ func TestRealBrokersShowAFloodAfterABatchInALiveScan(t *testing.T) {
 		"log.cleaner.dedupe.buffer.size=8388608", "log.segment.bytes=4194304", "log.index.size.max.bytes=65536",
 		"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}}
 	defer c.stopWriters()
 	kafkatest.CreateTopic(t, c.Client, "sync", slices.Repeat([][]int32{{1}}, partitions), "retention.ms=259200000")
 	began := time.Now().Add(-age)

@@ -24,7 +24,7 @@ func TestRealBrokersFreeSpaceWithoutStoppingWrites(t *testing.T) {
 		"min.insync.replicas=2", "auto.create.topics.enable=false", "log.cleaner.dedupe.buffer.size=8388608",
 		"broker.session.timeout.ms=60000", "initial.broker.registration.timeout.ms=180000",
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 20 * time.Minute}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: 20 * time.Minute}
 	defer c.stopWriters()
 	kafkatest.CreateTopic(t, c.Client, "single", [][]int32{{1}}, "retention.ms=7200000", "segment.bytes=1048576")
 	c.startWriters(t, "single", 1, 2000) // 12 MB, and 10 kB/s

@@ -134,7 +134,7 @@ func (t *terminal) input(f *inputFlags, args []string) answer.Input {
 			return in
 		}
 	}
-	in.Series = &inventory.Series{Series: f.measured, Place: inventory.Place{File: series}}
+	in.Series = &inventory.Series{Series: f.measured, File: series}
 	for _, n := range f.measured.Notices {
 		in.Warnings = append(in.Warnings, inventory.Place{File: series, Line: n.Line}.Prefix(n.Text))
 	}

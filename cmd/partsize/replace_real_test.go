@@ -67,7 +67,7 @@ func TestRealBrokersReplaceANamedBroker(t *testing.T) {
 		"min.insync.replicas=2", "log.initial.task.delay.ms=0", "log.retention.check.interval.ms=1000", "log.segment.delete.delay.ms=1000",
 		"ssl.key.password=" + scriptSecret, "ssl.keystore.location=/" + scriptSecret,
 	}, throttledBrokers...)})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 30 * time.Minute, expiry: 20 * time.Minute}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: 30 * time.Minute, expiry: 20 * time.Minute}
 	script := scriptRun{path: c.InstallTools(t, publicTempDir(t)) + ":" + os.Getenv("PATH"), home: publicTempDir(t)}
 	defer c.stopWriters()
 	create := func(topic string, record int, replicas ...[]int32) {

@@ -25,7 +25,7 @@ func TestRealBrokersCutARetentionAndRestoreIt(t *testing.T) {
 		"log.retention.check.interval.ms=1000", "log.segment.delete.delay.ms=1000", "log.initial.task.delay.ms=0",
 		fmt.Sprint("log.retention.ms=", retention.Milliseconds()),
 	}})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, expiry: retention}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, expiry: retention}
 	defer c.stopWriters()
 	kafkatest.CreateTopic(t, c.Client, "sale", [][]int32{{1}}, smallSegments)
 	const describe = `kafka-configs.sh --bootstrap-server "$BOOTSTRAP_SERVER" --describe --all --entity-type topics --entity-name sale`

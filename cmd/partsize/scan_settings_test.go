@@ -13,7 +13,7 @@ func TestLiveScanAcceptsItsSettings(t *testing.T) {
 		1:/data:disk=2TB orders-0@1:move=2:/data`))
 	assert.Empty(t, settingProblems(valid))
 
-	for _, arg := range strings.Fields("retension.ms=1d retention.ms=soon throughput=fast orders:segment.bytes=-5") {
+	for arg := range strings.FieldsSeq("retension.ms=1d retention.ms=soon throughput=fast orders:segment.bytes=-5") {
 		invalid, _ := splitArguments([]string{arg})
 		if problems := settingProblems(invalid); assert.Len(t, problems, 1, arg) {
 			assert.Equal(t, invalid[0].Key, problems[0].Key)

@@ -37,7 +37,7 @@ func newMadeUpBroker(t *testing.T) *madeUpBroker {
 	b := &madeUpBroker{
 		T: t, root: root, volume: root + "/my disk", logDir: root + "/my disk/kafka/data", link: root + "/kafka logs",
 		properties: root + "/my config/server.properties",
-		scriptRun:  scriptRun{path: root + "/kafka/bin:" + os.Getenv("PATH"), home: root + "/home"},
+		path:       root + "/kafka/bin:" + os.Getenv("PATH"), home: root + "/home",
 	}
 	require.NoError(t, os.Mkdir(b.home, 0o755))
 	b.write(b.logDir+"/meta.properties", "#\ncluster.id=cGFydHNpemUtdGVzdC0wMQ\nversion=1\nnode.id=7\n")

@@ -64,7 +64,7 @@ func TestRealBrokersEndAMoveAtTheSuggestedThrottle(t *testing.T) {
 		{"raised", "raised:replicas=3", [][]int32{{2}}, 20_000, 10 * time.Minute},
 	} {
 		t.Run(m.topic, func(t *testing.T) {
-			c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: m.backlog}
+			c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: m.backlog}
 			defer c.stopWriters()
 			kafkatest.CreateTopic(t, c.Client, m.topic, m.replicas)
 			c.startWriters(t, m.topic, len(m.replicas), m.record)
@@ -91,7 +91,7 @@ func TestRealBrokersEndAMoveAtTheSuggestedThrottle(t *testing.T) {
 func TestRealBrokersEndAMoveBetweenDisksAtTheSuggestedThrottle(t *testing.T) {
 	dirs := []string{kafkatest.MountVolume(t, 700).LogDir(), kafkatest.MountVolume(t, 710).LogDir()}
 	brokers := kafkatest.Start(t, kafkatest.Options{Brokers: 1, Defaults: true, LogDirs: map[int][]string{1: dirs}, Properties: throttledBrokers})
-	c := &loadedCluster{balancedCluster: balancedCluster{plannedCluster: plannedCluster{brokers}}, backlog: 10 * time.Minute}
+	c := &loadedCluster{plannedCluster: plannedCluster{brokers}, backlog: 10 * time.Minute}
 	defer c.stopWriters()
 	kafkatest.CreateTopic(t, c.Client, "views", [][]int32{{1}}, "retention.ms=1200000", "segment.bytes=10485760")
 	c.startWriters(t, "views", 1, 40_000)

@@ -55,10 +55,8 @@ func (j *job) answer() view.Answer {
 	r := j.run()
 	a := &r.Answer
 	v := view.Answer{
-		Result: view.Result{
-			Figures: []view.Figure{peakFigure(a), totalFigure(a), oldestFigure(a), segmentsFigure(a)},
-			Example: exampleLabel(a), Notices: notSimulated(a), Assumptions: report.Assumptions(a),
-		},
+		Figures: []view.Figure{peakFigure(a), totalFigure(a), oldestFigure(a), segmentsFigure(a)},
+		Example: exampleLabel(a), Notices: notSimulated(a), Assumptions: report.Assumptions(a),
 	}
 	if v.Overruled = j.overruled(); v.Overruled != nil {
 		v.Figures = nil

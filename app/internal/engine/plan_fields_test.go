@@ -15,7 +15,7 @@ func TestAFixCountsManyTopicsWithOneValue(t *testing.T) {
 	for i := range 130 {
 		settings = append(settings, fmt.Sprintf("t%d:retention.ms=57h", i))
 	}
-	j := job{Request: view.Request{Plan: &view.Document{}}}
+	j := job{Plan: &view.Document{}}
 	assert.Equal(t, "Keep audit for 7 days. Keep 130 topics for 2\u00a0d\u00a09\u00a0h", j.fixLabels(settings))
 	assert.Equal(t, "Keep t0 for 2\u00a0d\u00a09\u00a0h. Keep t1 for 2\u00a0d\u00a09\u00a0h", j.fixLabels(settings[1:3]))
 }

@@ -48,8 +48,8 @@ func (j *job) lacksDisk() bool {
 // askFor returns the request for a missing value, with what is known without it.
 func (j *job) askFor(key string) view.Plan {
 	question, field := j.request(key)
-	v := view.Plan{Incomplete: true, Missing: field, Topics: map[string]view.TopicResult{}}
-	v.Brief = view.Brief{Headline: view.Plain(question), Question: view.Plain(dependsOnIt[j.Plan.Question])}
+	v := view.Plan{Incomplete: true, Missing: field, Topics: map[string]view.TopicResult{},
+		Brief: view.Brief{Headline: view.Plain(question), Question: view.Plain(dependsOnIt[j.Plan.Question])}}
 
 	d := *j.Plan
 	d.Question = "disk"

@@ -55,8 +55,8 @@ func (j *job) undeclaredBrokers() (fields []string) {
 
 // askForToday returns the request for [job.missingToday].
 func (j *job) askForToday(fields []string) view.Plan {
-	v := view.Plan{Incomplete: true}
-	v.Headline = view.Plain("Enter your cluster as it is today")
+	v := view.Plan{Incomplete: true,
+		Headline: view.Plain("Enter your cluster as it is today")}
 	if j.Plan.Baseline == nil {
 		_, files := j.observed(nil)
 		v.Question, v.Needed, v.Source = view.Plain("The files show the topics, but not the brokers."), fields, j.source(files)
@@ -180,5 +180,5 @@ func (j *job) askForValues(fields []string) view.Plan {
 	}
 	_, key := view.ParseField(fields[0])
 	brief := view.Brief{Headline: view.Plain(questionsAboutToday[key].question), Question: view.Plain(questionsAboutToday[key].reason)}
-	return view.Plan{Result: view.Result{Brief: brief}, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
+	return view.Plan{Brief: brief, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
 }

@@ -197,8 +197,8 @@ func (p *forecastPlot) shape(class string, values, lower []float64) {
 	for i, t := range p.times {
 		points += fmt.Sprintf("%.1f,%.1f ", 10*p.x(t), p.y(values[i]))
 	}
-	for i := len(lower) - 1; i >= 0; i-- {
-		tag, points = "polygon", points+fmt.Sprintf("%.1f,%.1f ", 10*p.x(p.times[i]), p.y(lower[i]))
+	for i, l := range slices.Backward(lower) {
+		tag, points = "polygon", points+fmt.Sprintf("%.1f,%.1f ", 10*p.x(p.times[i]), p.y(l))
 	}
 	fmt.Fprintf(p, "<%s class='%s' vector-effect='non-scaling-stroke' points='%s'></%[1]s>", tag, class, points)
 }

@@ -161,10 +161,10 @@ func (p *Permits) sizeOf(partition placement.Partition) units.Bytes {
 func (p *Permits) moveOf(from, to Move) permit.Move {
 	m := permit.Move{Partition: from.Partition}
 	for i, id := range from.Brokers {
-		m.From = append(m.From, permit.Replica{Place: permit.Place{Broker: id, Path: from.Dirs[i]}, Bytes: p.sizes[replicaID{m.Partition, id}]})
+		m.From = append(m.From, permit.Replica{Broker: id, Path: from.Dirs[i], Bytes: p.sizes[replicaID{m.Partition, id}]})
 	}
 	for i, id := range to.Brokers {
-		m.To = append(m.To, permit.Replica{Place: permit.Place{Broker: id, Path: to.Dirs[i]}, Bytes: p.sizeOf(m.Partition)})
+		m.To = append(m.To, permit.Replica{Broker: id, Path: to.Dirs[i], Bytes: p.sizeOf(m.Partition)})
 	}
 	return m
 }

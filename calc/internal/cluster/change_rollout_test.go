@@ -218,7 +218,7 @@ func TestGuardsOtherReceiversReplaceOnlyAWorsePlan(t *testing.T) {
 		"moves nothing": {Proof: Proven},
 		"as incomplete": {Proof: Proven, Copies: 1, LeftOut: leftOut},
 	} {
-		first := &rollout{Rollout: Rollout{Proof: Proven, LeftOut: leftOut}, exposing: []int32{2}}
+		first := &rollout{Proof: Proven, LeftOut: leftOut, exposing: []int32{2}}
 		best := first.withOtherReceivers(func(func(*usage.Today)) *rollout { return &rollout{Rollout: other} })
 		assert.Equal(t, name == "better", best != first, name)
 	}

@@ -78,7 +78,7 @@ func Decode(data []byte) (*Description, error) {
 // stopped the parser.
 func decodeAll(name string, data []byte) (out *Description, whole bool, problems Problems) {
 	note := func(e *strictjson.Error) {
-		problems.put(&Problem{Place: Place{File: name, Path: e.Place, Line: e.Line}, Text: e.Problem})
+		problems.put(&Problem{File: name, Path: e.Place, Line: e.Line, Text: e.Problem})
 	}
 	data, problem := TextOf(data)
 	if problem != nil {

@@ -13,7 +13,7 @@ import (
 // merged returns the description of some settings, with a partition count that follows from the brokers.
 func merged(t *testing.T, settings string) *Description {
 	t.Helper()
-	m := Merge(Input{Settings: pairs(settings)}, Options{Rules: Rules{Partitions: Automatic}})
+	m := Merge(Input{Settings: pairs(settings)}, Options{Partitions: Automatic})
 	_, err := m.Review()
 	require.NoError(t, err)
 	return m.Description

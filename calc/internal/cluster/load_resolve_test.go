@@ -14,7 +14,7 @@ func TestAlignGivesBothSidesTheLongerHorizon(t *testing.T) {
 	t.Parallel()
 	merge := func(more string) *Description {
 		settings := pairs("brokers=3 disk=100TB partitions=3 topic.produce=1MB/s retention.ms=1d " + more)
-		m := Merge(Input{Settings: settings}, Options{Rules: Rules{FollowsGrowth: true}})
+		m := Merge(Input{Settings: settings}, Options{FollowsGrowth: true})
 		_, err := m.Review()
 		require.NoError(t, err)
 		return m.Description

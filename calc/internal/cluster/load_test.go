@@ -351,7 +351,7 @@ func FuzzLoad(f *testing.F) {
 func TestSizesWithoutBrokers(t *testing.T) {
 	t.Parallel()
 	size := func(file, dir string, partition int32) inventory.Size {
-		return inventory.Size{Dir: dir, Topic: "t", Partition: partition, Bytes: units.GiB, Place: inventory.Place{File: file}}
+		return inventory.Size{Dir: dir, Topic: "t", Partition: partition, Bytes: units.GiB, File: file}
 	}
 	for _, c := range []struct {
 		name, settings string

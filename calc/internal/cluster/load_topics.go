@@ -257,7 +257,7 @@ func numberBrokers(sizes []inventory.Size) int {
 	}
 	repeats, inFile := map[string]bool{}, map[replica]bool{}
 	for _, s := range sizes {
-		if r := (replica{file: s.File, Partition: placement.Partition{Topic: s.Topic, Number: s.Partition}}); !s.Future {
+		if r := (replica{file: s.File, Topic: s.Topic, Number: s.Partition}); !s.Future {
 			repeats[s.File], inFile[r] = repeats[s.File] || inFile[r], true
 		}
 	}

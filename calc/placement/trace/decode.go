@@ -60,7 +60,7 @@ type decoder struct {
 }
 
 func (d *decoder) document() *Trace {
-	t := &Trace{LogDirs: LogDirs{Prefix: "/var/lib/kafka", DeleteDelay: placement.DefaultDeleteDelay, InitialTaskDelay: placement.DefaultInitialTaskDelay}}
+	t := &Trace{Prefix: "/var/lib/kafka", DeleteDelay: placement.DefaultDeleteDelay, InitialTaskDelay: placement.DefaultInitialTaskDelay}
 	given := map[string]bool{}
 	d.Object(func(key string) bool {
 		given[key] = true

@@ -165,7 +165,7 @@ func (f *file) readDiskUsage() error {
 		name := path.Base(e.path)
 		if topic, partition, ok := partitionOf(name); ok && !parents[e.path] {
 			f.doc.Sizes = append(f.doc.Sizes, inventory.Size{
-				Dir: path.Dir(e.path), Topic: topic, Partition: partition, Bytes: units.Bytes(e.bytes), Place: inventory.Place{Line: e.line},
+				Dir: path.Dir(e.path), Topic: topic, Partition: partition, Bytes: units.Bytes(e.bytes), Line: e.line,
 			})
 			continue
 		}
@@ -201,7 +201,7 @@ func (f *file) addRetired(dir string, size units.Bytes, line int64) {
 	case m == nil:
 	case m[1] == "stray":
 		f.warn(kafkaconf.Harmless, int(line), "%s is a stray replica, which Kafka never deletes; it uses %s, and may be the only copy of its records", m[0], size)
-		f.doc.Sizes = append(f.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: m[0], Bytes: size, Place: inventory.Place{Line: line}})
+		f.doc.Sizes = append(f.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: m[0], Bytes: size, Line: line})
 	default:
 		f.warn(kafkaconf.Harmless, int(line), "%s (%s) is not counted; it is being deleted or moved", m[0], size)
 	}

@@ -3,6 +3,7 @@ package formats
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"testing"
@@ -59,9 +60,7 @@ func TestInputs(t *testing.T) {
 			rejected := map[string]string{}
 			var warnings []kafkaconf.Notice
 			if got.Config != nil {
-				for key, v := range got.Config.Rejected {
-					rejected[key] = v
-				}
+				maps.Copy(rejected, got.Config.Rejected)
 				warnings = got.Config.Warnings
 			}
 			assert.Equal(t, want.Rejected, rejected)

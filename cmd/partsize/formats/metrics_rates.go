@@ -162,7 +162,7 @@ func (m *metrics) addRates() error {
 		}
 		longest = max(longest, seconds)
 		m.doc.Rates = append(m.doc.Rates, inventory.Rate{
-			Topic: topic, BytesPerSecond: int64(math.Round(min(rate, 1<<53))), Place: inventory.Place{Line: int64(first.line)},
+			Topic: topic, BytesPerSecond: int64(math.Round(min(rate, 1<<53))), Line: int64(first.line),
 		})
 	}
 	switch {

@@ -37,6 +37,6 @@ moved {
 	assert.Equal(t, inventory.Resource{
 		Tool: inventory.ToolTerraform, Role: inventory.RolePart, Root: "prod", Address: `kafka_topic.t["orders"]`, Topic: "orders",
 		Fields:  []inventory.Field{{Path: []string{"provider"}, Value: "kafka.east", Line: 5}},
-		Ignored: []string{"partitions", "retention.ms"}, Protected: true, Place: inventory.Place{File: "prod/main.tf", Line: 1},
+		Ignored: []string{"partitions", "retention.ms"}, Protected: true, File: "prod/main.tf", Line: 1,
 	}, d.Resources[0])
 }

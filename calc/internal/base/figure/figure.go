@@ -137,7 +137,7 @@ type textInContext struct {
 var validFigures = memo.New(1<<20, func(k textInContext, _ *Figure) int { return len(k.text) + 400 })
 
 func parseAnew(text string, c Context) (Figure, *Error) {
-	p := parser{Context: c, text: strings.TrimSpace(text), Figure: Figure{want: c.Want, Divisor: 1, Plain: true}}
+	p := parser{Context: c, text: strings.TrimSpace(text), want: c.Want, Divisor: 1, Plain: true}
 	switch {
 	case p.text == "":
 		return Figure{}, &Error{Problem: "is empty"}

@@ -393,7 +393,7 @@ func (p *parser) setUnit(w Word, token string) *Error {
 func (p *parser) complete() *Error {
 	p.Bare = p.Unit.Class == 0 && p.letter == ""
 	if c := p.Context; c.Unit != "" && p.Unit.Class == 0 && p.lastUnit == 0 && p.quotient == "" {
-		given := parser{Figure: Figure{want: p.want, Number: Number{mantissa: 1}}, rest: c.Unit}
+		given := parser{want: p.want, Number: Number{mantissa: 1}, rest: c.Unit}
 		if err := given.readRest(); err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package strictjson
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -426,10 +427,8 @@ func (s *keySet) add(key string) bool {
 		s.many[key] = true
 		return true
 	}
-	for _, k := range s.few {
-		if k == key {
-			return false
-		}
+	if slices.Contains(s.few, key) {
+		return false
 	}
 	s.few = append(s.few, key)
 	if len(s.few) == 24 {

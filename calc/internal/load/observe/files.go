@@ -88,7 +88,7 @@ func Split(sources []inventory.Source, brokers map[string]int32) *Files {
 			f.addPaste(i, pasted[i], scripts[i], brokers)
 			continue
 		}
-		r := row{Output: inventory.Output{File: s.Name, State: inventory.OutputRead}, source: i, problem: err}
+		r := row{File: s.Name, State: inventory.OutputRead, source: i, problem: err}
 		rows := []int{len(f.rows)}
 		switch {
 		case extract.Listing.Is(s.Data): // the df and ls of a saved plan
@@ -169,7 +169,7 @@ func (f *Files) addPaste(source int, outputs []*shell.Output, scripts []*script,
 				pieces = append(pieces, p)
 			} else if o.Kind == shell.Ls || o.Mixed {
 				// No snapshot can use it, but the readers of sizes may still find its topics.
-				f.inputs = append(f.inputs, input{Source: inventory.Source{Name: s.Name, Data: paste.Text(o)}, rows: []int{at}, isFallback: true})
+				f.inputs = append(f.inputs, input{Name: s.Name, Data: paste.Text(o), rows: []int{at}, isFallback: true})
 			}
 		}
 		f.rows = append(f.rows, r)
@@ -198,8 +198,8 @@ func (f *Files) addInput(file string, o *shell.Output, row int, seen map[shell.K
 }
 
 func newRow(file string, source int, o *shell.Output) row {
-	r := row{source: source, pasted: o}
-	r.Output = inventory.Output{File: file, FirstLine: o.First, LastLine: o.Last, Kind: o.Kind.String(), State: inventory.OutputRead}
+	r := row{source: source, pasted: o,
+		Output: inventory.Output{File: file, FirstLine: o.First, LastLine: o.Last, Kind: o.Kind.String(), State: inventory.OutputRead}}
 	if o.Kind.IsOfHost() || o.Failed.IsOfHost() {
 		r.Host = o.Label
 	}
@@ -312,13 +312,13 @@ func (f *Files) addRun(out *hostRun, run []*piece) {
 		}
 	}
 	if listed := f.pasted(rows[shell.Ls]); slices.ContainsFunc(listed, paste.ListsSegments) {
-		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: paste.Text(listed...)}, rows: rows[shell.Ls], isFallback: true})
+		f.inputs = append(f.inputs, input{Name: out.name, Data: paste.Text(listed...), rows: rows[shell.Ls], isFallback: true})
 	}
 	if rows[shell.Du] != nil {
 		// The reader of du says what is wrong with an output that shows neither partitions nor an empty log directory.
 		isUnexplained := c.hasLarge && c.df.volumes == nil // "30G /data/x" beside meta.properties, and no df
 		out.hasSizes = c.hasSizes || c.duDirs == nil || isUnexplained
-		f.inputs = append(f.inputs, input{Source: inventory.Source{Name: out.name, Data: duText(run)}, rows: rows[shell.Du], isFallback: !out.hasSizes})
+		f.inputs = append(f.inputs, input{Name: out.name, Data: duText(run), rows: rows[shell.Du], isFallback: !out.hasSizes})
 	}
 	f.outputs = append(f.outputs, out)
 }

@@ -206,7 +206,7 @@ func (out *hostRun) replaces(older *hostRun, command string, partly bool) []inve
 	out.id = cmp.Or(out.id, older.id)
 	out.named = cmp.Or(out.named, older.named)
 	out.isStated = out.isStated || older.isStated
-	n := inventory.Notice{Place: inventory.Place{File: out.name}, Other: inventory.Place{File: older.name}, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced}
+	n := inventory.Notice{File: out.name, Other: inventory.Place{File: older.name}, Effect: kafkaconf.Harmless, Kind: kafkaconf.Replaced}
 	earlier := older.name
 	firstOf := func(o *hostRun) int {
 		return slices.IndexFunc(o.pieces, func(p *piece) bool { return p.Kind.String() == command })

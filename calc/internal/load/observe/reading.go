@@ -226,7 +226,7 @@ func (r *reading) addSkipped(inv *inventory.Inventory, failed map[int]error) {
 		isSkipped := row.problem != nil && row.pasted != nil // such as cut JSON of kafka-log-dirs.sh below df
 		if isSkipped && row.matters() && failed[row.source] == nil {
 			n := paste.Skipped(row.pasted, row.problem.Error())
-			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: n.Text, Place: inventory.Place{File: row.File}, Kind: n.Kind, Subject: n.Subject})
+			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: n.Text, File: row.File, Kind: n.Kind, Subject: n.Subject})
 		}
 	}
 }

@@ -113,7 +113,7 @@ func (r *reading) addScripts(b *builder, m *matcher, inv *inventory.Inventory) e
 		}
 		if problem != "" {
 			r.rows[s.row].Detail, r.rows[s.row].Withholds = problem, true
-			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: problem, Place: inventory.Place{File: s.out.name}, Kind: kafkaconf.PartialBroker})
+			inv.Warnings = append(inv.Warnings, inventory.Notice{Text: problem, File: s.out.name, Kind: kafkaconf.PartialBroker})
 		}
 		r.found.Collected = append(r.found.Collected, c)
 	}

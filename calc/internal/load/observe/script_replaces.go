@@ -292,8 +292,8 @@ func (r *reading) compare(s *script, other replacedRun, broker *snapshot.Broker,
 			mayBeLater := other.isBelow || (excess > 0 && !other.isAbove) // df.txt with 96 % beside a file with 60 %
 			isOutdated = isOutdated || mayBeLater
 			inv.Warnings = append(inv.Warnings, inventory.Notice{
-				Text:  fmt.Sprintf("df shows %s at %d %%, but the %d %% from collect.sh (%s) are used", textfmt.Shown(v.mount), v.percent, own.percent, s.name()),
-				Place: inventory.Place{File: r.rows[v.row].File, Line: int64(r.rows[v.row].FirstLine)}, Effect: kafkaconf.Harmless,
+				Text: fmt.Sprintf("df shows %s at %d %%, but the %d %% from collect.sh (%s) are used", textfmt.Shown(v.mount), v.percent, own.percent, s.name()),
+				File: r.rows[v.row].File, Line: int64(r.rows[v.row].FirstLine), Effect: kafkaconf.Harmless,
 			})
 		}
 	}

@@ -96,7 +96,7 @@ func (s *side) definitions() map[subject][]inventory.Setting {
 			continue
 		}
 		add := func(about subject, key, value string, line int64) {
-			all[about] = append(all[about], inventory.Setting{Key: key, Value: value, Place: inventory.Place{File: f.Name, Line: line}})
+			all[about] = append(all[about], inventory.Setting{Key: key, Value: value, File: f.Name, Line: line})
 		}
 		for name, values := range d.Alternatives {
 			about := subject{name: name}
@@ -170,7 +170,7 @@ func brokerDefaults(broker map[string]kafkaconf.Value) map[string]inventory.Sett
 	for key, v := range broker {
 		row, _, _ := core.SettingOf(key)
 		if old, ok := all[row.Key]; scenario.AffectsSize(key) && (!ok || synonymRank(key) < synonymRank(old.Key)) {
-			all[row.Key] = inventory.Setting{Key: key, Value: key + "=" + v.String(), Place: inventory.Place{Line: v.Line()}}
+			all[row.Key] = inventory.Setting{Key: key, Value: key + "=" + v.String(), Line: v.Line()}
 		}
 	}
 	return all
@@ -192,7 +192,7 @@ func hiddenChanges(all []definition) error {
 		name := cmp.Or(d.topic, d.name)
 		if at, text := d.hiddenChange(); text != "" && !reported[name] && len(problems) < maxHidden {
 			reported[name] = true
-			problems = append(problems, &cluster.Problem{Place: cluster.Place{File: at.File, Line: int(at.Line)}, Topic: d.topic, Text: text})
+			problems = append(problems, &cluster.Problem{File: at.File, Line: int(at.Line), Topic: d.topic, Text: text})
 		}
 	}
 	return errors.Join(problems...)

@@ -28,7 +28,7 @@ func withSettings(settings string) *Scenario {
 func overrideOf(effect kafkaconf.Effect, topic, key string) inventory.Notice {
 	return inventory.Notice{
 		Effect: effect, Kind: kafkaconf.Override, Subject: topic, Key: key,
-		Place: inventory.Place{File: "new"}, Other: inventory.Place{File: "old"},
+		File: "new", Other: inventory.Place{File: "old"},
 	}
 }
 

@@ -93,7 +93,7 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 	if len(s.Files) <= len(before.Files) {
 		return false
 	}
-	added := Load(Input{Input: cluster.Input{Files: s.Files[len(before.Files):]}, Read: s.Read})
+	added := Load(Input{Files: s.Files[len(before.Files):], Read: s.Read})
 	return cluster.BrokersOf(added.mergeAll(false).Description).SmallestDir() > 0
 }
 

@@ -13,9 +13,9 @@ import (
 )
 
 func TestPrecautionsSurroundTheMove(t *testing.T) {
-	m := Moves{Others: NoneRunning, Precautions: permit.Precautions{Between: true, Throttle: 2e6, Cordons: []permit.Cordon{
+	m := Moves{Others: NoneRunning, Between: true, Throttle: 2e6, Cordons: []permit.Cordon{
 		{Broker: 4, During: []string{"/a"}}, {Broker: 5, Before: []string{"/c"}, During: []string{"/c", "/a"}},
-	}}}
+	}}
 	const config, reassign = "kafka-configs.sh --alter --entity-type brokers --entity-name ", "kafka-reassign-partitions.sh "
 	want := []string{
 		config + "4 --add-config cordoned.log.dirs=/a",
@@ -87,7 +87,7 @@ func TestAScanHasTheStepsOfAnExport(t *testing.T) {
 }
 
 func TestTheWayBackHasItsOwnWarnings(t *testing.T) {
-	there := Plan{Moves: Moves{Minimums: []Minimum{{Topic: "orders", Replicas: 1, Value: 2}}}}
+	there := Plan{Minimums: []Minimum{{Topic: "orders", Replicas: 1, Value: 2}}}
 	back := there
 	back.Retiring = []int32{7}
 	_, shown := Printer{}.Reassign(there, back, format.Binary, "Strimzi reverts it.")

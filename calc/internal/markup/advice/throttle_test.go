@@ -45,7 +45,7 @@ func TestTheStartSaysWhichThrottleEndsTheMove(t *testing.T) {
 		"no forecast is a false one":  {func(m *move) { m.Throttle, m.FullIn = 7e6, throttle.NoForecast }, `takes about`, "full"},
 	} {
 		m := move{Moves{Others: NoneRunning, FullIn: units.Never}, throttle.Copy{
-			Bytes: 36e9, Writes: throttle.Writes{Mean: 1e6, Peak: 2e6, Known: true}, Leaders: []int32{1}, Followers: 2, Receivers: []int32{4},
+			Bytes: 36e9, Mean: 1e6, Peak: 2e6, Known: true, Leaders: []int32{1}, Followers: 2, Receivers: []int32{4},
 		}}
 		m.Between = true
 		c.edit(&m)

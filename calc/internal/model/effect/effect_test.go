@@ -11,7 +11,7 @@ import (
 )
 
 func pairs(settings string) (all []core.Pair) {
-	for _, setting := range strings.Fields(settings) {
+	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
 		all = append(all, core.Pair{Key: key, Value: value})
 	}

@@ -12,7 +12,7 @@ import (
 // written returns the ledger with the guarded move, whose partition receives 1 MB/s on broker 1.
 func written(edit change) *Ledger {
 	g := newGuarded()
-	g.Traffic = Traffic{Writes: throttle.Writes{Mean: 1e6, Peak: 1e6, Known: true}, Leader: new(int32(1))}
+	g.Traffic = Traffic{Mean: 1e6, Peak: 1e6, Known: true, Leader: new(int32(1))}
 	edit(g)
 	l := g.ledger()
 	l.Add(g.Move)

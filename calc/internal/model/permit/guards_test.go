@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -27,14 +26,14 @@ type guarded struct {
 func on(broker int32, path string) Replica { return Replica{Place{broker, path}, 100 * gb} }
 
 func newGuarded() *guarded {
-	g := &guarded{Cluster: Cluster{Limit: 8000, Version: units.V4_3}}
+	g := &guarded{Limit: 8000, Version: units.V4_3}
 	for i, rack := range []string{"x", "y", "z", "x", "y"} {
 		dirs := []Dir{{Path: "/a", Size: 1000 * gb, Used: 500 * gb}, {Path: "/b", Size: 1000 * gb, Used: 500 * gb}}
 		g.Brokers = append(g.Brokers, Broker{ID: int32(i + 1), Rack: rack, State: Running, Dirs: dirs})
 	}
 	g.Move = Move{
-		Partition: placement.Partition{Topic: "orders"},
-		From:      []Replica{on(1, "/a"), on(2, "/a"), on(3, "/a")}, To: []Replica{on(4, "/b"), on(2, "/a"), on(3, "/a")},
+		Topic: "orders",
+		From:  []Replica{on(1, "/a"), on(2, "/a"), on(3, "/a")}, To: []Replica{on(4, "/b"), on(2, "/a"), on(3, "/a")},
 	}
 	return g
 }

@@ -18,7 +18,7 @@ import (
 func planOf(t *testing.T, settings string) sim.Plan {
 	t.Helper()
 	var pairs []core.Pair
-	for _, setting := range strings.Fields(settings) {
+	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
 		pairs = append(pairs, core.Pair{Key: key, Value: value})
 	}

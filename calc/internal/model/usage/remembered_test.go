@@ -48,7 +48,7 @@ func TestOnlyEqualShapesShareALayout(t *testing.T) {
 func TestFirstAtEqualsTheSumOfEveryLogDirectory(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		w := &Workload{Axis: Axis{Horizon: 199, Span: 10}, Topics: []Topic{{Name: "t", Replication: 2, Profiles: []int{0, 1, 2, 3, 0, 1, 2}}}}
+		w := &Workload{Horizon: 199, Span: 10, Topics: []Topic{{Name: "t", Replication: 2, Profiles: []int{0, 1, 2, 3, 0, 1, 2}}}}
 		for range 4 {
 			sizes := rapid.Map(rapid.IntRange(0, 100), func(n int) units.Bytes { return units.Bytes(n) })
 			w.Profiles = append(w.Profiles, NewProfile(rapid.SliceOfN(sizes, w.Len(), w.Len()).Draw(t, "series")))

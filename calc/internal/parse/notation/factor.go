@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 )
 
@@ -29,7 +28,7 @@ func IsIncrement(name, value string) bool {
 	if err != nil || r.IsFactor || r.Key == "disk.growth" || r.Key == "horizon" { // these two count from today anyway
 		return false
 	}
-	c := Field{Meaning: names.Meaning{Key: r.Key}}.Context()
+	c := Field{Key: r.Key}.Context()
 	return !c.Signed && slices.Contains([]figure.Quantity{figure.Size, figure.Duration, figure.Count, figure.Rate}, c.Want)
 }
 

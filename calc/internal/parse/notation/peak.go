@@ -48,7 +48,7 @@ func (f Field) readFactor(text string) (r Reading, ok bool) {
 	if err != nil || factor.Unit.Class != figure.Times && f.Class != figure.Times || factor.Value < factor.Divisor || factor.Value > most {
 		return r, false
 	}
-	return Reading{Pair: core.Pair{Key: peakKey, Value: factor.String() + "x"}, Figure: factor, IsFactor: true}, true //text:no
+	return Reading{Key: peakKey, Value: factor.String() + "x", Figure: factor, IsFactor: true}, true //text:no
 }
 
 // cutTopic splits TOPIC:name after the colon.

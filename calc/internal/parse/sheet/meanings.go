@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -21,7 +20,7 @@ const ignored = "ignore"
 
 func field(key, unit string, period units.Millis) notation.Field {
 	last := unit[strings.LastIndexByte(unit, ' ')+1:]
-	return notation.Field{Meaning: names.Meaning{Key: key, Unit: names.Unit{Text: unit, Class: figure.Lookup(last).Class, Period: int64(period)}}}
+	return notation.Field{Key: key, Text: unit, Class: figure.Lookup(last).Class, Period: int64(period)}
 }
 
 //text:no

@@ -69,7 +69,7 @@ func Read(data []byte) (*Sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := reader{rowReader: rowReader{rowOf: map[string]int{}}}
+	r := reader{rowOf: map[string]int{}}
 	for _, t := range tables {
 		r.readTable(t)
 	}
@@ -173,8 +173,8 @@ func (r *reader) readTable(t *table) {
 }
 
 func (read *reading) topic() Topic {
-	topic := Topic{Row: read.number, Workload: map[string]string{}}
-	topic.Name = read.name
+	topic := Topic{Row: read.number, Workload: map[string]string{},
+		Name: read.name}
 	count := func(v value) *int64 {
 		n, _ := strconv.ParseInt(v.stored, 10, 64)
 		return &n

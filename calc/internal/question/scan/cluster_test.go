@@ -35,10 +35,9 @@ type cluster struct {
 }
 
 func newCluster(brokers, dirs int, capacity units.Bytes) *cluster {
-	c := &cluster{capacity: capacity, outside: map[[2]int32]units.Bytes{}, Snapshot: snapshot.Snapshot{
+	c := &cluster{capacity: capacity, outside: map[[2]int32]units.Bytes{},
 		Format: snapshot.Format, TakenAt: now, BootstrapServer: "kafka-1:9092", Topics: []snapshot.Topic{},
-		BrokerDefaults: map[string]string{"log.retention.hours": "168", "remote.log.storage.system.enable": "true"},
-	}}
+		BrokerDefaults: map[string]string{"log.retention.hours": "168", "remote.log.storage.system.enable": "true"}}
 	for id := 1; id <= brokers; id++ {
 		b := snapshot.Broker{
 			ID: int32(id), State: snapshot.Running, Address: fmt.Sprintf("kafka-%d:9092", id), Rack: fmt.Sprint("zone-",

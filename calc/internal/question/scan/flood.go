@@ -121,7 +121,7 @@ func (d *LogDir) flood() *flood {
 func (r *Result) aboutFlood(d *LogDir, s summary, isOld bool) statement {
 	w, name := brief.Words{}, core.Printable(d.flood().topic.Name)
 	s.state.OneSentence = true
-	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
+	st := statement{Fact: s.state, dir: d}
 	if !isOld {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 	}

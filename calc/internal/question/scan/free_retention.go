@@ -157,8 +157,8 @@ func (p *planner) smallestCut(topics []*topic, lossless []change) []change {
 			}
 		}
 		// The last topics are the smallest, and may not be needed. A change that deletes only expired records costs nothing, and stays.
-		for i := len(changes) - 1; i >= 0; i-- {
-			if changes[i].kind != KindExpired && freedBy(changes)-changes[i].freed >= p.need {
+		for i, change := range slices.Backward(changes) {
+			if change.kind != KindExpired && freedBy(changes)-change.freed >= p.need {
 				changes = slices.Delete(changes, i, i+1)
 			}
 		}

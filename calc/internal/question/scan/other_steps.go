@@ -73,8 +73,8 @@ func (m *model) otherDataStep(v *volume, size units.Bytes) *dataStep {
 
 func (m *model) moveStep(entries []snapshot.Entry) dataStep {
 	entries = worthMoving(entries)
-	step := dataStep{frees: sizeOf(entries)}
-	step.Kind = FirstMoveFiles
+	step := dataStep{frees: sizeOf(entries),
+		Kind: FirstMoveFiles}
 	move := "Then move the unused files off the volume."
 	step.Note = "An open file frees nothing until it is closed."
 	step.Commands = findLiveData(entries)
@@ -86,11 +86,11 @@ func (m *model) moveStep(entries []snapshot.Entry) dataStep {
 }
 
 func (m *model) purgeStep(entries []snapshot.Entry) dataStep {
-	step := dataStep{frees: sizeOf(entries)}
-	step.Kind = FirstCheck
-	step.Text = fmt.Sprintf("Check who uses %s. If that is ZooKeeper, set autopurge.purgeInterval=1 and autopurge.snapRetainCount=3 in its config, "+
-		"and restart its servers one at a time. They then purge their old snapshots.", m.largestEntries(entries))
-	step.Note = "Do not move or delete ZooKeeper's files, which hold the cluster's metadata."
+	step := dataStep{frees: sizeOf(entries),
+		Kind: FirstCheck,
+		Text: fmt.Sprintf("Check who uses %s. If that is ZooKeeper, set autopurge.purgeInterval=1 and autopurge.snapRetainCount=3 in its config, "+
+			"and restart its servers one at a time. They then purge their old snapshots.", m.largestEntries(entries)),
+		Note: "Do not move or delete ZooKeeper's files, which hold the cluster's metadata."}
 	return step
 }
 

@@ -59,7 +59,7 @@ func (m *model) overfillOf(d *LogDir) units.Bytes {
 func (r *Result) aboutOverfill(d *LogDir, s summary, isOld bool) statement {
 	w, v := brief.Words{Units: r.Units}, d.dir.volume
 	s.state.OneSentence = true
-	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d, isOfSizes: true}
+	st := statement{Fact: s.state, dir: d, isOfSizes: true}
 	if !isOld {
 		st.Fact = brief.Due{Disk: r.subject(d), Outlook: s.state.Outlook}
 	}

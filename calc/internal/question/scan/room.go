@@ -3,7 +3,6 @@ package scan
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -125,7 +124,7 @@ func (m *model) dirAt(at place) *logDir {
 	if i := slices.IndexFunc(m.dirs, func(d *logDir) bool { return d.LogDir == at.LogDir }); i >= 0 {
 		return m.dirs[i]
 	}
-	d := &logDir{Dir: estimate.Dir{Broker: at.broker, LogDir: at.LogDir}, volume: &volume{total: valueOf(at.Total)}}
+	d := &logDir{Broker: at.broker, LogDir: at.LogDir, volume: &volume{total: valueOf(at.Total)}}
 	for _, t := range m.topics {
 		for i := range t.partitions {
 			p := &t.partitions[i]

@@ -256,7 +256,7 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 	v, byGrowth := d.dir.volume, m.isByGrowth(d.FullIn)
 	// The state is the usage with the outlook. If the time is reliable, it is replaced below by the outlook alone: "DISK fills up in 3 d".
 	s.state.OneSentence = true
-	st := statement{Finding: brief.Finding{Fact: s.state}, dir: d}
+	st := statement{Fact: s.state, dir: d}
 	// A throughput that is estimated from a size has sourceSetting too, so this excludes both typed and estimated ones.
 	isMeasured := !s.state.Unmeasured && v.topicsWithPartition(func(p *partition) bool { return p.rate.Source == sourceSetting }) == nil
 	// "In 3 d" counts from the snapshot, so it would be wrong for an old one. A result can also be at risk without a disk that fills up, as

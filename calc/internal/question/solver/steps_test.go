@@ -14,12 +14,12 @@ import (
 func TestASolvedRetentionKeepsTheOtherEffectsOfAStep(t *testing.T) {
 	t.Parallel()
 	retention := func(step string) int64 {
-		req := Request{For: Retention}
-		req.Files = []cluster.File{{Name: "cluster.json", Data: []byte(`{"format": "partsize-cluster/1",
+		req := Request{For: Retention,
+			Files: []cluster.File{{Name: "cluster.json", Data: []byte(`{"format": "partsize-cluster/1",
 			"brokers": [{"count": 3, "log.dirs": "/d", "size": "2TB"}],
 			"topics": [{"name": "a", "partitions": 3, "replication.factor": 3, "produce": "2MB/s"},
 				{"name": "b", "partitions": 3, "replication.factor": 3, "produce": "2MB/s", "settings": {"retention.ms": "1d"}}],
-			"steps": [{"at": "2d", ` + step + `}]}`)}}
+			"steps": [{"at": "2d", ` + step + `}]}`)}}}
 		return int64(*solve(t, req).RetentionMs)
 	}
 	// 1.6 TB hold 9.26 days of one topic, and the other takes 5 of them.

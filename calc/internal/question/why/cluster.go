@@ -115,7 +115,7 @@ func (c *Cluster) unlimited() *Finding {
 		a.Headline.Fact, a.explainer = explain.AfterSteps{Fact: fact}, fact
 	}
 	if c.Unknown.Limited == nil && !c.Unknown.NothingKnown() {
-		a.Headline.Also = []brief.Part{brief.Usage{Disk: c.Fullest, Amount: brief.Amount{Bytes: c.Worst.Peak, Size: c.Worst.Size}, Basis: brief.LowerBound}}
+		a.Headline.Also = []brief.Part{brief.Usage{Disk: c.Fullest, Bytes: c.Worst.Peak, Size: c.Worst.Size, Basis: brief.LowerBound}}
 	}
 	return a
 }

@@ -66,8 +66,8 @@ func (d Disks) overrun(found explain.Throughput, window units.Millis) explain.Ov
 		found.Rate = found.Rate.Down(d.Units)
 	}
 	return explain.Overrun{
-		AtLimits: brief.Usage{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Basis: brief.AtLimits, Lost: d.Worst.Failure},
-		Holds:    explain.Holds{Throughput: found, Limit: d.Limit, Several: d.Fullest != brief.TheDisk, Lost: d.Worst.Failure}, Window: window,
+		AtLimits:   brief.Usage{Disk: d.Fullest, Amount: brief.Amount{Bytes: d.Worst.Peak, Size: d.Worst.Size}, Basis: brief.AtLimits, Lost: d.Worst.Failure},
+		Throughput: found, Limit: d.Limit, Several: d.Fullest != brief.TheDisk, Lost: d.Worst.Failure, Window: window,
 	}
 }
 
@@ -127,7 +127,7 @@ func (t *Topic) holds() *Finding {
 	if _, limited := t.sizeLimits(); limited && !t.Fails || t.highest() == 0 {
 		return nil
 	}
-	fact := explain.Holds{Throughput: explain.Throughput{Rate: t.highest()}, Limit: t.Limit, Several: t.Fullest != brief.TheDisk, Lost: t.placed().Worst.Failure}
+	fact := explain.Holds{Rate: t.highest(), Limit: t.Limit, Several: t.Fullest != brief.TheDisk, Lost: t.placed().Worst.Failure}
 	if !t.Fails {
 		fact.Within = t.highestWithin(fact.Rate)
 	}

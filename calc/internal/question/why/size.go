@@ -80,7 +80,7 @@ func (t *Topic) unlimited() *Finding {
 	dir.Peak = 0
 	if today, measured := t.Today(); measured {
 		dir = today
-		fact.Now = &brief.Usage{Disk: t.Fullest, Amount: brief.Amount{Bytes: dir.Peak, Size: dir.Size}, Basis: brief.Measured}
+		fact.Now = &brief.Usage{Disk: t.Fullest, Bytes: dir.Peak, Size: dir.Size, Basis: brief.Measured}
 	}
 	if dir.Peak < dir.Size && t.placed().OtherTopics == 0 && t.startsAsMeasured() {
 		if t.fills == nil {

@@ -115,7 +115,7 @@ func (t AtThreshold) Phrase(w Words) Phrase {
 		level = w.Say("its threshold is %s of free space", c.Free)
 	}
 	if t.Full > 0 && t.Full != units.Never {
-		otherwise = w.Say("without that option, %s", FillsUp{Disk: t.Disk, FullAt: FullAt{At: t.Full}})
+		otherwise = w.Say("without that option, %s", FillsUp{Disk: t.Disk, At: t.Full})
 	}
 	return Several{level, otherwise}.Phrase(w)
 }
@@ -125,7 +125,7 @@ type ActsFirst usage.Ceiling
 
 // Phrase returns the sentences.
 func (a ActsFirst) Phrase(w Words) Phrase {
-	acts := FillsUp{FullAt: FullAt{Ceiling: usage.Ceiling(a)}}
+	acts := FillsUp{Ceiling: usage.Ceiling(a)}
 	return Several{w.Say("before a disk is full, %s", acts), AtThreshold{Ceiling: acts.Ceiling}}.Phrase(w)
 }
 

@@ -112,7 +112,7 @@ func TestNoGapHidesAnAlert(t *testing.T) {
 func TestNamesKeepTheirCase(t *testing.T) {
 	w := brief.Words{Units: format.Decimal}
 	assert.Equal(t, "orders needs 2 GB.", w.Sentences(w.Say("%s needs %s", "orders", units.Bytes(2e9))))
-	assert.Equal(t, "The disk is full after 1 d.", w.Sentences(brief.FillsUp{Disk: brief.TheDisk, FullAt: brief.FullAt{At: units.Day}}))
+	assert.Equal(t, "The disk is full after 1 d.", w.Sentences(brief.FillsUp{Disk: brief.TheDisk, At: units.Day}))
 	assert.Equal(t, "Ánd the disk.", w.Sentences(w.Say("ánd %s", brief.TheDisk)))
 	assert.Equal(t, "The disk: orders.", w.Sentences(w.Say("%[2]s: %[1]s", "orders", brief.TheDisk)), "a translation may reorder the values")
 }

@@ -17,7 +17,7 @@ func (n nearThreshold) Phrase(w Words) Phrase {
 	if n.ceiling.Percent == 0 {
 		level = w.Say("%s of free space", n.ceiling.Free)
 	}
-	acts := FillsUp{FullAt: FullAt{Ceiling: n.ceiling}}
+	acts := FillsUp{Ceiling: n.ceiling}
 	return Several{w.Say("the peak is only %s below the threshold of %s", n.room, level), w.Say("at that threshold, %s", acts)}.Phrase(w)
 }
 

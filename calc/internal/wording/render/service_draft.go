@@ -231,7 +231,7 @@ func (c *Service) reserved() brief.Part {
 
 // usage returns the usage of the fullest disk. Usage must not be nil.
 func (c *Service) usage() brief.Usage {
-	u := brief.Usage{Disk: c.disk(), Amount: brief.Amount{Bytes: c.Usage.Used, Size: c.Usage.Size}}
+	u := brief.Usage{Disk: c.disk(), Bytes: c.Usage.Used, Size: c.Usage.Size}
 	if c.Usage.Scope == provider.BrokerStorage {
 		u.Lost = c.PerBroker.Lost
 	}

@@ -29,7 +29,7 @@ func oneMove() *Guide {
 	}
 	return &Guide{version: units.V4_3, Rollout: &cluster.Rollout{
 		Proof: cluster.Proven, Brokers: []placement.BrokerSpec{broker(1), broker(2)}, Receivers: []int32{2}, Targets: []permit.Place{{Broker: 2, Path: "/a"}},
-		Moves:          []cluster.Move{{Partition: placement.Partition{Topic: "orders"}, Brokers: []int32{2}, Dirs: []string{""}}},
+		Moves:          []cluster.Move{{Topic: "orders", Brokers: []int32{2}, Dirs: []string{""}}},
 		CrossesBrokers: true, FewestReplicas: map[string]int{"orders": 1}, Precautions: permit.Precautions{Between: true},
 		Copies: 1, Replicas: 8, Copied: units.GiB, Now: level(60), During: level(70), After: level(40), Peak: level(50), Full: units.Never, FullBefore: units.Never,
 	}}

@@ -7,6 +7,7 @@ package collect
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"time"
 )
@@ -130,10 +131,8 @@ func (s *scan) eachBroker(ctx context.Context, step string, limit int, work func
 func (s *scan) anyBroker(work func(*broker) bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, b := range s.runningBrokers() {
-		if work(b) {
-			return
-		}
+	if slices.ContainsFunc(s.runningBrokers(), work) {
+		return
 	}
 }
 

@@ -94,7 +94,7 @@ func Find(files Files, topic string) (found *Declaration) {
 		if values == nil || err != nil {
 			continue
 		}
-		d := &Declaration{Place: inventory.Place{File: file.Name, Line: line}, Values: values, topic: topic, files: files, index: i}
+		d := &Declaration{File: file.Name, Line: line, Values: values, topic: topic, files: files, index: i}
 		switch {
 		case file.Format == kafkaconf.FormatTerraform:
 			d.findBlock(text.Body, isInCalledModule(file, topic))
