@@ -180,6 +180,7 @@ func TestAWeekendThatNoLogExplainsIsUnknownAndNoAlarm(t *testing.T) {
 	for _, zone := range []int32{-11, 0, 13} {
 		b := scanned(sunday, zone, 0.4, clicks)
 		assert.Equal(t, "unknown", b.Status, zone)
+		assert.Contains(t, b.Headline, "may fill up on working days", zone)
 		assert.Contains(t, b.Cause, "Scan again on a working day", zone)
 
 		b = scanned(sunday, zone, 0.3, clicks)

@@ -370,6 +370,8 @@ func (r *Result) today(s summary, now units.Millis) statement {
 		}
 		st.next = append(st.next, r.roomFor(now))
 	case hasRoom: // the headline has its answer
+	case d.dir.volume.mayFillOnWorkingDays():
+		st.Reason, st.next = brief.Reason{Cause: brief.Text("it may fill up on working days"), Stays: true}, []brief.Part{share}
 	case timeLeft != nil:
 		st.Reason.Cause, st.next = timeLeft, []brief.Part{share}
 	// A listing alone has no percentage to report, and no other disk to compare with, so the largest topic is the answer. An empty
