@@ -16,7 +16,7 @@ import (
 // The disk is at 83 % today. A cut frees space at the first retention check, and a change is judged from then on.
 func TestAFixOfAScannedPlanPromisesThePeakOfItsChange(t *testing.T) {
 	t.Parallel()
-	data, err := os.ReadFile("../internal/load/observe/testdata/collected/running.txt")
+	data, err := os.ReadFile("../internal/load/observe/testdata/collected/first-running.txt")
 	require.NoError(t, err)
 	var cuts int
 	for _, limit := range []string{"84%", "86%", "90%"} {

@@ -96,11 +96,15 @@ func TestRealBrokersReplaceANamedBroker(t *testing.T) {
 	create("slow", 8000, []int32{1, 3, old})
 
 	cordon, lift, unregister := removalChecklist(t)
-	c.shell(t, cordon)
-	require.Eventually(t, func() bool {
-		_, screen, _ := runIn(t, "scan", c.snapshot(t), "--details")
-		return strings.Contains(screen, "(cordoned)")
-	}, 3*time.Minute, time.Second)
+	setCordon := func(command string, isSet bool) {
+		c.shell(t, "CONTROLLER="+c.Controller()+"\n"+command)
+		require.Eventually(t, func() bool {
+			_, screen, _ := runIn(t, "scan", c.snapshot(t), "--details")
+			return strings.Contains(screen, "(cordoned)") == isSet
+		}, 3*time.Minute, time.Second)
+		time.Sleep(3 * 2 * time.Second) // the controller learns of it from the broker's heartbeats
+	}
+	setCordon(cordon, true)
 
 	t.Log("another move is slower than its writes, so it is still taking a replica off the broker")
 	slowMove := `echo '{"version":1,"partitions":[{"topic":"slow","partition":0,"replicas":[1,3,4]}]}' > slow.json
@@ -122,8 +126,10 @@ func TestRealBrokersReplaceANamedBroker(t *testing.T) {
 	require.Contains(t, c.shell(t, list), "No partition reassignments")
 
 	t.Log("new topics land on the broker")
+	setCordon(lift, false) // Kafka 4.4 rejects even a manual assignment to a cordoned broker
 	create("late-single", 500, []int32{old})
 	create("late-triple", 500, []int32{old, 1, 3})
+	setCordon(cordon, true)
 	_, commands := carryOut(c.snapshot(t), 0)
 	assert.Equal(t, 2, strings.Count(c.shell(t, commands[len(commands)-1]), `"partitions":[]`), "both log directories are empty")
 

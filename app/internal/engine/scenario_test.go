@@ -104,7 +104,8 @@ func TestPastedTopicsKeepTheirOrigins(t *testing.T) {
 func TestScheduledChangeIsForTheSelectedTopic(t *testing.T) {
 	t.Parallel()
 	const two = "topic.produce=1kB/s&brokers=3&more.topics=b,6,3,20MB/s,,retention.ms%3D30d"
-	assert.Equal(t, get(open(t, two), view.PlanPanel).Headline, get(open(t, two+"&steps=2d%20retention.ms%3D1d"), view.PlanPanel).Headline)
+	without, with := plain(get(open(t, two), view.PlanPanel).Headline), plain(get(open(t, two+"&steps=2d%20retention.ms%3D1d"), view.PlanPanel).Headline)
+	assert.Equal(t, "After 2 days, the plan deletes records of the topic older than 1 day. "+without, with)
 }
 
 func TestViewsAgreeOnTheFullestLogDirectory(t *testing.T) {

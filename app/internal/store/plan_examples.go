@@ -48,7 +48,7 @@ var GrowthExample = Example{view: link.ClusterView, link: ChangeLink(link.Decode
 //text:no
 const (
 	growingDisks   = "brokers=8&disk=3TB&disk.used=70%25&disk.growth=12GB/day"
-	beforeSale     = "brokers=6&disk=4TB&disk.used=40%25&retention.ms=7d&replication.factor=3"
+	beforeSale     = "brokers=6&disk=4TB&disk.used=40%25&topic.produce=5.29MB/s&retention.ms=7d&replication.factor=3"
 	clusterToday   = "topic.name=orders&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 	changedCluster = "topic.name=orders&topic.produce=2MB/s&retention.ms=12d&partitions=24&replication.factor=3&brokers=6&disk=2TB"
 
