@@ -129,7 +129,11 @@ func TestFixesForSlowStepsNameTheirHighestShare(t *testing.T) {
 						continue // its figure is that after a reassignment
 					}
 					fixed := q.on(t, p.String(), fix.Settings...).Brief()
-					assert.Equal(t, "ok", fixed.Status, fix)
+					want := "ok"
+					if strings.Contains(fix.Effect, "if all used space") { // without the cut, the steps would not keep up
+						want = "unknown"
+					}
+					assert.Equal(t, want, fixed.Status, fix)
 					if warned := closeCall.FindStringSubmatch(sentencesOfBrief(fixed)); warned != nil {
 						named := highestShare.FindStringSubmatch(fix.Effect)
 						require.NotNil(t, named, fix)

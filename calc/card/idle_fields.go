@@ -4,7 +4,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -22,7 +24,7 @@ func (c *Card) IdleFields() (names []string) {
 	return names
 }
 
-var firstNumber = regexp.MustCompile(`^([^\d.-]*)(\d+(?:\.\d+)?)(.*)$`)
+var firstNumber = regexp.MustCompile(`^([^\d.-]*)(\d+)(?:\.(\d+))?(.*)$`)
 
 // isIdle reports whether much higher and much lower values of a field give the same card. It is false if none can be tried.
 func (b *builder) isIdle(f fields.Field) (isIdle bool) {
@@ -30,13 +32,14 @@ func (b *builder) isIdle(f fields.Field) (isIdle bool) {
 	if parts == nil {
 		return false
 	}
-	number, _ := strconv.ParseFloat(parts[2], 64) // the pattern matches only numbers
+	digits, _ := strconv.ParseInt(parts[2]+parts[3], 10, 64) // the pattern matches only digits, and too many give the maximum
 	authored, isValid := b.shownWith(f, f.Value)
-	for _, factor := range []float64{2, .5, 10, .001} {
-		if !isValid || number == 0 {
+	for _, thousandths := range []int64{2000, 500, 10_000, 1} {
+		if !isValid || digits == 0 {
 			return false
 		}
-		if shown, isValid := b.shownWith(f, parts[1]+strconv.FormatFloat(number*factor, 'f', -1, 32)+parts[3]); isValid && shown != authored {
+		number := textfmt.Decimal(intmath.Mul(digits, thousandths), len(parts[3])+3)
+		if shown, isValid := b.shownWith(f, parts[1]+number+parts[4]); isValid && shown != authored {
 			return false
 		} else if isValid {
 			isIdle = true

@@ -63,7 +63,7 @@ func TestTotalStorageKeepsItsLink(t *testing.T) {
 	c.Ask = func(s, _ *answer.Scenario) (*answer.Answer, error) { return answer.Ask(t.Context(), s, answer.Size{}) }
 	f, err := c.Figure()
 	require.NoError(t, err)
-	for i, want := range []string{"155 %", "needs 1.17 TB of storage"} {
+	for i, want := range []string{"blocks writes after 4 days 8 hours", "needs 1.17 TB of storage"} {
 		assert.Contains(t, spaced(f.Cards[i].Headline.String()), want)
 		assert.Contains(t, f.Cards[i].Fragment, "storage="+c.Vary[i].Value, f.Cards[i].Warnings)
 	}

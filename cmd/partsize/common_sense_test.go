@@ -371,7 +371,7 @@ func (c crossed) checkMaximum(t *testing.T) {
 	}
 }
 
-var holdsForYears, holdsForDays = regexp.MustCompile(`for (\d+) years? only`), regexp.MustCompile(`for the next (\d+) days? only`)
+var holdsForYears, holdsForDays = regexp.MustCompile(`for (\d+) years? only`), regexp.MustCompile(`for the next (\d+) d only`)
 
 // checkFixes checks that a fix which names a peak does not fail, and has no date, within the time that it names.
 func (c crossed) checkFixes(t *testing.T, size told) {

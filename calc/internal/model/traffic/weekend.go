@@ -1,10 +1,6 @@
 package traffic
 
-import (
-	"time"
-
-	"github.com/partsize/partsize/calc/units"
-)
+import "github.com/partsize/partsize/calc/units"
 
 // This file uses the calendar where no log shows how a weekend compares with the working days. Its times are local Unix times.
 
@@ -16,8 +12,8 @@ func (p period) length() units.Millis { return p.to - p.from }
 func (h History) amountOf(p period) int64 { return h.Since(p.to) - h.Since(p.from) }
 
 func isWeekend(at units.Millis) bool {
-	weekday := time.UnixMilli(int64(at)).UTC().Weekday()
-	return weekday == time.Saturday || weekday == time.Sunday
+	const week, firstSaturday = 7 * units.Day, 2 * units.Day // of 1970
+	return ((at-firstSaturday)%week+week)%week < 2*units.Day
 }
 
 // byCalendar returns the amount and the time of the weekends in a history that ends now, and its longest period of working days.

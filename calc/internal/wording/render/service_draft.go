@@ -327,7 +327,7 @@ func (c *Service) TooFull(limit brief.Limit) bool {
 }
 
 // fixes returns the fixes for the disks that the service accepts, and those of the deciding verdict that change another setting. Those that
-// need a new topic follow, and those that are not enough by themselves come last.
+// need a new topic precede any that deletes records, and those that are not enough by themselves come last.
 func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	tooFull := c.TooFull(d.Limit)
 	if c.aboutDisk(c.Decides) || c.Decides.Effect >= provider.Noted {
@@ -378,7 +378,11 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		brief.LosslessFirst(all)
 		brief.LosslessFirst(partial)
 	}
-	return slices.Concat(all, ofNewTopic, partial)
+	lossless := slices.IndexFunc(all, func(f brief.Fix) bool { return f.Change.Deletes() })
+	if lossless < 0 {
+		lossless = len(all)
+	}
+	return slices.Concat(all[:lossless], ofNewTopic, all[lossless:], partial)
 }
 
 // removesPartitions reports whether a fix lowers the partition count of a topic that may exist, which Kafka cannot do. The fixes for a
