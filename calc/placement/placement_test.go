@@ -80,9 +80,6 @@ func TestCompareUTF16(t *testing.T) {
 	assert.Zero(t, hashorder.Compare("rack", "rack"))
 }
 
-//go:fix inline
-func text(s string) *string { return new(s) }
-
 // log.dirs as a broker reads it.
 func TestParseLogDirs(t *testing.T) {
 	for _, c := range []struct {

@@ -18,7 +18,7 @@ func TestPlanFromARunningCluster(t *testing.T) {
 	p.waitFor("#running-chart svg")
 	p.pressOn("#plan-from-cluster", kb.Enter)
 	p.waitText("#plan-source", "kafka-1:9092")
-	p.waitText("#sentence", "3 to 6 days")
+	p.waitText("#sentence", "between 16 Oct 2026 and 18 Oct 2026")
 	p.unfold("more-settings")
 	p.waitValue(field("horizon"), "30d")
 	p.fill("horizon", "")

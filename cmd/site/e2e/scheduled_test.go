@@ -9,7 +9,7 @@ import (
 
 func TestAScheduledCutForASaleIsOnTheScreenAndInTheReport(t *testing.T) {
 	detail(t)
-	const sale = "compare brokers=6 disk=4TB disk.used=40% disk.growth=4%/month retention=7d replicas=3 --with throughput=3x for=4d in=10months --format md"
+	const sale = "compare brokers=6 disk=4TB disk.used=40% disk.growth=64GB/month retention=7d replicas=3 --with throughput=3x for=4d in=10months --format md"
 	link := linkInReport.FindStringSubmatch(outputOfCLI(t, t.TempDir(), sale))[1]
 	p := visit(t, link+"&c-if=set,300,,,retention.ms%253D3d;set,307,,,retention.ms%253D7d")
 	p.waitIdle()

@@ -13,10 +13,9 @@ func TestPartitionHasTheVerdictOfItsService(t *testing.T) {
 	const settings = "partitions=12 brokers=3 replication.factor=3 disk=3.2TB produce=1MB/s retention.ms=72h"
 	checked := strings.Join(strings.Fields(askCLI(t, t.TempDir(), "check --service yandex "+settings).Headline), " ")
 	p := visit(t, "#v=1&service=yandex&"+strings.ReplaceAll(settings, " ", "&"))
-	for _, fact := range []string{"blocks writes", "peaks at 98 %"} {
-		assert.Contains(t, checked, fact)
-		p.waitText("#sentence", fact)
-	}
+	assert.Contains(t, checked, "blocks writes after")
+	p.waitText("#sentence", checked)
+	p.waitText("main", "peaks at 98 %")
 	assert.NotContains(t, p.text("#sentence"), "fits")
 	if os.Getenv("PARTSIZE_SHOTS") != "" {
 		p.saveScreenshots("threshold of Yandex")
