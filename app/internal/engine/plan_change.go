@@ -135,7 +135,7 @@ func (j *job) solvedFields(p *planned) view.Pairs {
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.
 func (j *job) addConditions(v *view.Plan, p *planned) {
 	b := p.Brief()
-	v.IfSteady = b.IfSteady
+	v.IfSteady, v.MayBeMixed = b.IfSteady, b.MayBeMixed
 	hasOtherGap := slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return g.Decides && !g.IfSteady })
 	if b.IfSteady && !hasOtherGap && v.Level == view.Unknown && p.plan != nil { // the headline has a verdict
 		v.Level = view.OKIfSteady

@@ -26,7 +26,7 @@ func TestSnapshotPlanLooksBeyondTheScan(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ cluster, status, says string }{
-		{"disk=6TiB", "fails", `^With the change, /data/a on broker 2 is full after 4[89] days instead of 3 days 13 hours, and above the 80 % limit after 3[56] days\n`},
+		{"disk=6TiB", "fails", `^With the change, /data/a on broker 2 is full after 4[89] days instead of 3 days 19 hours, and above the 80 % limit after 3[56] days\n`},
 		{"disk=40TiB", "fails", `may fill up in 3[56]\d days.*\n.*upper end`},
 		{"disk=42TiB", "tight", `^Above the 80 % limit after 11 months: (?s:.*)/data/a on broker 2`},
 		{"disk=6TiB&horizon=30d", "ok", `/data/a on broker 2 is full in about 4[89] days`},

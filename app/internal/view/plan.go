@@ -133,6 +133,7 @@ type Plan struct {
 	UsageToday string   `json:",omitempty"` // of the fullest disk before a change
 	RateToday  string   `json:",omitempty"` // of all topics, if it is known
 	IfSteady   bool     `json:",omitempty"` // the verdict holds only if today's usage is steady
+	MayBeMixed bool     `json:",omitempty"` // the usage rises unless some topics keep less than the retention
 	Actions    []Action `json:",omitempty"` // further buttons there
 	Source     string   // names the running cluster that the plan starts from, or ""
 

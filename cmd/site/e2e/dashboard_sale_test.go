@@ -15,7 +15,7 @@ func TestTodaysThroughputSettlesASale(t *testing.T) {
 
 	p.click(`#gaps [data-act=go][data-key$="topic.produce"]`)
 	p.waitFocus(field("today.topic.produce"))
-	p.typeAll("today.topic.produce=8MB/s")
+	p.typeAll("today.topic.produce=10MB/s")
 	p.click("#steady")
 	p.waitText("#sentence", "The change fits at")
 	assert.NotContains(t, p.text("#sentence"), condition)

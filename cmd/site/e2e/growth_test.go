@@ -25,7 +25,7 @@ func TestGrowthIsInSightAndItsCurveCanBeRead(t *testing.T) {
 	}
 	p.addTopic(0, "today.#.topic.produce=8 today.#.retention.ms=7 today.#.partitions=36 #.topic.produce=9 today.produce.growth=5")
 	saysAsCLI("compare " + today + change)
-	for _, label := range []string{"3 months above 80 %", "7 months full", "With the change", "Without it: full after 10 months"} {
+	for _, label := range []string{"3 months above 80 %", "7 months full", "With it: would reach", "Without it: full after 10 months"} {
 		p.waitText(curve, label)
 	}
 	p.waitText("#cluster", "within 1 year")

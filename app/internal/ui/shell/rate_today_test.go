@@ -43,3 +43,14 @@ func TestACutThatAsksForTodaysThroughputHasAFieldForIt(t *testing.T) {
 	assert.Contains(t, v.text("sentence"), "at best")
 	assert.Equal(t, "optional", v.field("today:topic.produce").attribute("placeholder"))
 }
+
+func TestAThroughputAboveTheUsedSpaceHasAButtonForMixedRetentions(t *testing.T) {
+	t.Parallel()
+	const dashboard = "today:brokers=6 today:disk=2TB today:disk.used=55% today:retention.ms=7d today:replication.factor=3 today:topic.produce=8MB/s"
+	for _, change := range []string{"", " throughput.factor=1.2x"} {
+		v := visit(t, store.EmptyChangeLink()).fill(dashboard + change)
+		assert.Contains(t, v.text("sentence"), "full after", change)
+		v.click("Some topics keep less")
+		assert.Regexp(t, `(?s)fits.*stays 3\.2.days on average`, v.text("sentence"), change)
+	}
+}
