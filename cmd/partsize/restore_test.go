@@ -122,6 +122,7 @@ func TestGuardsTonightsCutIsMildAndOnlyForADiskInDanger(t *testing.T) {
 		assert.Equal(t, c.fix, strings.Join(deleting, " "), c.line)
 	}
 	assert.NotRegexp(t, `disk=\d\d|brokers=\d\d`, wordsOfScreen(t, today+"disk.used=99% disk.growth=20GB/day"))
+	assert.Regexp(t, `disk=\d\d.*deletes records`, wordsOfScreen(t, today+"disk.used=93% disk.growth=20GB/day"), "with days left, a fix that keeps all records comes first")
 }
 
 func TestGuardsARetentionFixDeletesNoMoreThanTheSolvedRetention(t *testing.T) {

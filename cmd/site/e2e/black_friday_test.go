@@ -52,7 +52,7 @@ func TestBlackFridayWithACutThatEnds(t *testing.T) {
 		return eval[string](p, fmt.Sprintf(`new Date(new Date().setDate(new Date().getDate() + %d)).toLocaleDateString("sv")`, days))
 	}
 	p.typeAll("throughput.in=" + date(45))
-	p.waitText("main", "starts in 45")
+	p.waitText(curve, "45 days load starts")
 	assert.Zero(t, p.count(field("retention.restore")))
 	p.typeAll("retention.ms=3d")
 	p.waitText("main", "can return no earlier than 2 days after the load has ended")
@@ -82,5 +82,7 @@ func TestAFullDiskGetsAFixForTonight(t *testing.T) {
 	detail(t)
 	p := startChange(t)
 	p.typeAll("today.disk.used=93% today.disk.growth=80GB/day today.retention.ms=7d")
-	p.waitText(`#fixes [data-key="retention.ms"]`, "for the next 7 days only")
+	p.waitFor("#fixes [data-key=disk]")
+	p.waitFor(`#fixes [data-key="retention.ms"]`)
+	p.waitText("#fixes", "the next 7 d only")
 }
