@@ -37,7 +37,8 @@ func TestBlackFridayFromADashboard(t *testing.T) {
 		peak := regexp.MustCompile(`The load peaks at (7\d|80) %`).FindStringSubmatch(words("main"))
 		require.NotNil(t, peak, "%s: %s", key, words("main"))
 		p.waitText(curve, peak[1]+" %")
-		assert.NotRegexp(t, `(?i)(above|full)[^.]* after 30\d d`, words("#sentence")+words(curve), key)
+		marks := strings.ReplaceAll(words(curve), "Load peaks", ". Load peaks") // labels have no period between them
+		assert.NotRegexp(t, `(?i)(above|full)[^.]* after 30\d d`, words("#sentence")+marks, key)
 		p.click(fix)
 		p.waitText("#sentence .title", "full after 302 days")
 	}
