@@ -142,6 +142,9 @@ func (o *outlook) nameCurves() {
 	case o.datesChangedCurve():
 		later := format.SpellOut(fmt.Sprintf("%s after %s", strings.ToLower(cmp.Or(o.Action, "Full")), o.FullLater))
 		forms := []string{fmt.Sprintf("With it: %s", later)}
+		if words != "" && o.isEnlarged() { // no bar has this share
+			forms = []string{fmt.Sprintf("With it: %s", words), textfmt.Capital(words)}
+		}
 		if words != "" {
 			forms = slices.Insert(forms, 0, fmt.Sprintf("With it: %s; %s", words, later))
 		}
