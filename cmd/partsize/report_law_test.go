@@ -180,6 +180,7 @@ var optionWords = []struct {
 	{regexp.MustCompile(`(?i)^retention size \(per partition\) of (\S+) ([\d.]+) (\w+)`), "$1:retention.bytes=$2$3"},
 	{regexp.MustCompile(`(?i)^([\d.]+) times the throughput$`), "throughput=${1}x"},
 	{regexp.MustCompile(`(?i)^end the load after (\d+) ([dh]).*`), "for=$1$2"},
+	{regexp.MustCompile(`^restore the old retention when it fits again$`), "restore=auto"},
 	{regexp.MustCompile(`(?i)^segment size ([\d.]+) (\w+)`), "segment.bytes=$1$2"},
 	{regexp.MustCompile(`(?i)^segment roll time (\d+) (d|h|min).*`), "segment.ms=$1$2"},
 }
