@@ -197,12 +197,13 @@ func TestSizeCanBeOrdered(t *testing.T) {
 func TestServiceAnswerHasTheUnitsOfTheDisk(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
+	asTyped := strings.NewReplacer("source says 1 GB", "", "80 GB limit ×", "") // a quotation, and the typed factor of a sum
 	eachPlan(t, func(t *testing.T, service *provider.Service, plan string) {
 		for size, other := range map[string]string{"2TB": `\d [KMGT]iB`, "2TiB": `\d [kMGT]B($|[^/])`} {
 			settings := pairs(plan + " topic.produce=9MB/s partitions=60 retention.ms=7d retention.bytes=80GB disk=" + size + " storage=" + size)
 			a := ask(t, answer.Load(answer.Input{Settings: settings}), answer.Service{ID: service.ID})
 			if request, _ := servicetest.Request(service, plan); request.Limits().Scope != provider.NoStorage { // other limits are quoted as published
-				assert.NotRegexp(t, other, strings.ReplaceAll(serviceText(t, a), "source says 1 GB", ""))
+				assert.NotRegexp(t, other, asTyped.Replace(serviceText(t, a)))
 			}
 		}
 	})

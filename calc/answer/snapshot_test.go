@@ -49,7 +49,8 @@ func TestSizeOfAGrowingSnapshotNeedsAHorizon(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	files := sourcesOf(t, steadySnapshot) // its topic "unlimited" has retention.ms=-1
-	const idle = "idle:topic.produce=0 "  // otherwise it may only be pausing, which is another gap
+	// Two other gaps: "idle" may only be pausing, and the short log of "unlimited" is from a Saturday.
+	const idle = "idle:topic.produce=0 unlimited:topic.produce=22kB/s "
 	open := ask(t, scenarioOf(idle, files...), answer.Size{FirstScreen: true}).Brief()
 	assert.Equal(t, "unknown", open.Status, open.Headline)
 	assert.Contains(t, open.Headline, "for 1 year only")

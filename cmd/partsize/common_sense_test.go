@@ -386,7 +386,10 @@ func (c crossed) checkFixes(t *testing.T, size told) {
 		a := c.ask(t, "compare", with...)
 		if holds := holdsForDays.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && fix.DeletesRecords {
 			days, _ := strconv.ParseFloat(holds[1], 64)
-			assert.Greater(t, a.date(), max(days, size.date()), "a cut for tonight gains time: %s: %s", fix.Effect, a)
+			if !math.IsInf(size.date(), 1) { // otherwise a lost broker fails today, and the headline has no date
+				days = max(days, size.date())
+			}
+			assert.Greater(t, a.date(), days, "a cut for tonight gains time: %s: %s", fix.Effect, a)
 			continue
 		}
 		if holds := holdsForYears.FindStringSubmatch(singleSpaced(fix.Effect)); holds != nil && a.Status == "fails" {

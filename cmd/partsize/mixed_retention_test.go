@@ -81,7 +81,8 @@ func TestMeasurementsWinOverTheDefaultRetention(t *testing.T) {
 
 		// Nothing confirms that the cluster is not young.
 		line = "size " + today
-		assert.NotEqual(t, answer.StatusOK, briefOfLine(t, line).Status, line)
+		young := assertLevel(t, 7*c.daily(), line)
+		assert.Equal(t, highestShare(young) <= 80, young.Status == answer.StatusOK, line)
 		assert.Contains(t, wordsOfScreen(t, line), "add today=steady-state", line)
 	})
 }
