@@ -100,7 +100,11 @@ func TestAllQuestionsContinueTheSameLogs(t *testing.T) {
 			} else {
 				assert.InEpsilon(t, int64(want), int64(a.Fullest.Peak), 0.002, "%s: %T", name, q)
 			}
-			assert.Equal(t, name == "a stored timestamp", strings.Contains(a.Brief().Headline, "future timestamp"), "%s: %T", name, q)
+			said := a.Brief().Headline
+			if _, isChange := q.(answer.Compare); isChange { // its headline is about the change
+				said = a.Brief().Cause
+			}
+			assert.Equal(t, name == "a stored timestamp", strings.Contains(said, "future timestamp"), "%s: %T: %s", name, q, said)
 		}
 	}
 }
