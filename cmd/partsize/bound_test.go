@@ -230,3 +230,12 @@ func TestNoHintLeadsToAWrongAnswer(t *testing.T) {
 	runWords(t, "size throughput=10MB/s peak=3x peak.duration=4h retention.for=3d")
 	runWords(t, "compare brokers=3 disk=4x500GB log.dirs=/a,/b disk.used=50% --with disk=4x1TB")
 }
+
+func TestAFixKeepsItsConditionIfTodaysRecordsCauseThePeak(t *testing.T) {
+	t.Parallel()
+	const change = "compare brokers=5 disk=2000GB replicas=3 retention=5d disk.used=70.6% today=steady-state --with compression.ratio=2:1 brokers=3 "
+	full := wordsOfScreen(t, change+"disk=1166GB")
+	assert.Contains(t, full, "retention.ms=")
+	assert.Contains(t, full, "if all used space follows this change")
+	assert.NotContains(t, wordsOfScreen(t, change+"disk=4TB"), "if all used space")
+}
