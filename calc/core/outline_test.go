@@ -2,6 +2,7 @@ package core_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -11,13 +12,19 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
 
+// scenarioOfSettings reads settings that are separated by spaces. The last may be steps, which has spaces itself.
 func scenarioOfSettings(t require.TestingT, settings string) core.Scenario {
 	var in core.Input
+	settings, steps, hasSteps := strings.Cut(settings, " steps=")
+	if hasSteps {
+		require.NoError(t, in.Set("steps", steps))
+	}
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
 		require.NoError(t, in.Set(key, value))
@@ -29,8 +36,13 @@ func scenarioOfSettings(t require.TestingT, settings string) core.Scenario {
 
 // compareOutline compares the outline of a log with its simulation, and reports whether there was an outline.
 func compareOutline(t require.TestingT, settings string) (outlined bool) {
-	s := scenarioOfSettings(t, settings)
-	full, short := sim.Survey(s.Plan(), nil), sim.Survey(usage.Outlined(s.Plan()), nil)
+	return compareOutlineOf(t, scenarioOfSettings(t, settings).Plan(), settings)
+}
+
+// compareOutlineOf is [compareOutline] for the plan of those settings.
+func compareOutlineOf(t require.TestingT, plan sim.Plan, settings string) (outlined bool) {
+	plan.AllowOutline = false
+	full, short := sim.Survey(plan, nil), sim.Survey(usage.Outlined(plan), nil)
 	near := func(want, got units.Bytes, what string) {
 		if max(want-got, got-want) > want/1000 {
 			require.Equal(t, want, got, "%s of %s", what, settings)
@@ -72,6 +84,42 @@ func TestAnOutlineFollowsTheSimulation(t *testing.T) {
 	})
 }
 
+func TestAnOutlineFollowsChangesOfTheRetention(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	one := func(values ...string) string { return " " + values[random.IntN(len(values))] }
+	limits := func() string {
+		return one("retention.ms=1d", "retention.ms=3d", "retention.ms=5h", "retention.ms=10min", "retention.ms=-1") +
+			one("", "", "retention.bytes=-1", "retention.bytes=3GB", "retention.bytes=100MB")
+	}
+	draws, outlined := testsize.Pick(300, 1000), 0
+	for range draws {
+		today := fmt.Sprintf("produce=%d%s horizon=12d", 1+random.IntN(999), strings.TrimSpace(one("kB/s", "kB/s", "0B/s", "/h")))
+		today += limits() + one("", "segment.bytes=64MiB", "segment.ms=1h") + one("", "", "produce.daily=0,200", "produce.growth=40%", "timestamp.shift=-2h")
+		today += one("", "file.delete.delay.ms=2h", "log.retention.check.interval.ms=1h")
+
+		var steps []string
+		var at units.Millis
+		for range 1 + random.IntN(4) {
+			at += units.Millis(random.IntN(90)) * units.Hour
+			late := []units.Millis{0, 29_999, 30_000, 30_000, 30_001}[random.IntN(5)] // a retention check is 30 s after the hour
+			change := limits()
+			if random.IntN(10) == 0 {
+				change += one("retention.bytes=0", "segment.ms=3h")
+			}
+			steps = append(steps, fmt.Sprintf("%dms%s", int64(at+late), change))
+		}
+		settings := today + " steps=" + strings.Join(steps, "; ")
+		plan := scenarioOfSettings(t, settings).Plan()
+		if random.IntN(2) == 0 {
+			plan, settings = usage.PastOf(scenarioOfSettings(t, today).Plan()).After(4*units.Day).Continue(plan), "4 days, and then "+settings
+		}
+		if compareOutlineOf(t, plan, settings) {
+			outlined++
+		}
+	}
+	assert.Greater(t, outlined, draws/3)
+}
+
 func TestATieredOutlineFollowsTheSimulation(t *testing.T) {
 	testseed.CheckTimes(t, 200, func(t *rapid.T) {
 		one := func(values ...string) string { return " " + rapid.SampledFrom(values).Draw(t, "setting") }
@@ -99,6 +147,7 @@ func TestWhichLogsAreOutlined(t *testing.T) {
 		"", "log.retention.check.interval.ms=1min", "log.retention.check.interval.ms=10s", "retention.bytes=100GB", "retention.ms=-1",
 		"backlog=200GB backlog.age=5d backlog.rate=1TiB/s", "producers=50", "produce.daily=0,200",
 		"remote.storage.enable=true", "remote.storage.enable=true local.retention.ms=6h",
+		"steps=2d retention.ms=1d; 6d retention.ms=3d", "steps=4d retention.bytes=50GB; 9d retention.bytes=-1 retention.ms=7d",
 	} {
 		assert.True(t, compareOutline(t, plain+other), other)
 	}
@@ -107,6 +156,8 @@ func TestWhichLogsAreOutlined(t *testing.T) {
 		"remote.storage.enable=true local.retention.ms=10s", "remote.storage.enable=true remote.upload.rate=1MB/s",
 		"remote.storage.enable=true retention.bytes=100GB", "remote.storage.enable=true remote.log.manager.copy.max.bytes.per.second=10MB",
 		"cleanup.policy=compact,delete record.keys=1000", "preallocate=true",
+		"steps=2d retention.bytes=0", "steps=2d retention.ms=1d segment.ms=1h", "produce.daily=0,200 steps=2d retention.ms=1h; 3d retention.ms=3d",
+		"remote.storage.enable=true steps=2d retention.ms=1d",
 	} {
 		assert.False(t, compareOutline(t, plain+other), other)
 	}

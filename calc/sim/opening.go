@@ -153,6 +153,7 @@ func (o *outline) copyFor(r *runner, spent []stretch) outline {
 	c := *o
 	c.r, c.sim, c.waitsForSteps, c.isWaiting = r, r.sim, false, false
 	c.stretches, c.removals = deque[stretch]{items: append(spent[:0], o.stretches.all()...)}, o.removals.clone()
+	c.limits = slices.Clone(o.limits)
 	return c
 }
 
