@@ -168,10 +168,10 @@ func (d *deque[T]) room(n int) {
 		d.items, d.head = d.items[:left], 0
 	}
 	if len(d.items)+n > cap(d.items) {
-		// With 50 % spare capacity, a queue of steady length rarely has to grow again.
-		const minSpare = 64
+		// With 50 % spare capacity, a queue of steady length rarely has to grow again. Most logs of a large cluster never need ample room.
+		const firstSpare, ampleSpare = 4, 64
 		live := d.all()
-		spare := max((len(live)+n)/2, minSpare)
+		spare := max((len(live)+n)/2, min(2*cap(d.items)+firstSpare, ampleSpare))
 		d.items, d.head = append(make([]T, 0, len(live)+spare+n), live...), 0
 	}
 }
