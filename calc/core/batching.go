@@ -130,6 +130,9 @@ func (b *batching) fits(n int64) bool {
 func (b *batching) fill() {
 	// No batch has more records than fit in maxBatch. The second limit keeps the count within 32 bits.
 	limit := min(int64(maxBatch/b.shape.RecordBytes(0, 0)), 1<<31-2)
+	if few := int64(32); limit > few && !b.fits(few+2) { // most batches have only some records, so this saves most of the search
+		limit = few
+	}
 	b.most = 1 + int64(sort.Search(int(limit), func(i int) bool { return !b.fits(int64(i) + 2) }))
 }
 

@@ -291,8 +291,11 @@ func (s *Scenario) compactedLife(c *sim.LogConfig) units.Millis {
 // cleanerLoad estimates the events that the cleaner adds to a simulation. Every cleaning rewrites all clean segments, so the
 // events are the number of cleanings times the segments of each.
 func (s *Scenario) cleanerLoad(c *sim.LogConfig) []eventShare {
+	if !c.Compact || !s.cleaner.Enabled {
+		return nil
+	}
 	total, calls := s.work.total()
-	if !c.Compact || !s.cleaner.Enabled || total == 0 {
+	if total == 0 {
 		return nil
 	}
 	var load []eventShare

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -228,13 +229,18 @@ func (in Input) find(slot int) (at int, found bool) {
 
 // version is the version given, or the default one where that text is wrong.
 func (in Input) version() units.Version {
-	text, _ := in.Given("kafka.version")
-	v, err := parseVersion(text)
-	if err != nil {
-		v, _ = parseVersion(settings[slotRow("kafka.version")].Default)
+	if text, isGiven := in.Given("kafka.version"); isGiven {
+		if v, err := parseVersion(text); err == nil {
+			return v
+		}
 	}
-	return v
+	return defaultVersion()
 }
+
+var defaultVersion = sync.OnceValue(func() units.Version {
+	v, _ := parseVersion(settings[slotRow("kafka.version")].Default)
+	return v
+})
 
 // otherwise returns the text that applies to a slot if it is not set. That is the first of: a value that follows from a
 // figure for the whole topic, the value of a broker synonym, a value that other settings imply, and the default.

@@ -65,6 +65,13 @@ func TestTable(t *testing.T) {
 func TestDefaultsAgree(t *testing.T) {
 	s := scenario(t)
 	assert.Equal(t, sim.DefaultLogConfig(), s.Log())
+	for _, key := range logKeys { // a scenario does not set those that have their default
+		log := sim.DefaultLogConfig()
+		value, _ := Defaults().KafkaValue(key)
+		_, err := log.Set(key, value)
+		require.NoError(t, err, key)
+		assert.Equal(t, sim.DefaultLogConfig(), log, key)
+	}
 	assert.Equal(t, sim.DefaultBrokerConfig(), s.Broker())
 }
 

@@ -319,12 +319,13 @@ func (s *Scenario) eventLoad(c *sim.LogConfig) []eventShare {
 	}
 	// Until they are multiplied below, the events of these three are numbers of segments. Only an append rolls a segment by time,
 	// so those rolls are capped at the number of appends.
-	shares := []eventShare{
+	const usualShares = 10
+	shares := append(make([]eventShare, 0, usualShares), []eventShare{
 		{key: "segment.bytes", events: calls / bySize, live: min(calls, peak) / bySize, value: int64(c.SegmentBytes), most: maxInt},
 		{key: timeKey, events: min(calls, horizon/byTime), live: min(calls, peak, int64(onDisk)/byTime), value: int64(c.MaxSegmentMs()), most: math.MaxInt64,
 			free: intmath.MulDiv(horizon/byTime, perSegment, 1), freeLive: int64(onDisk) / byTime},
 		{key: "segment.index.bytes", events: calls / byIndex, live: min(calls, peak) / byIndex, value: int64(c.SegmentIndexBytes), most: maxInt},
-	}
+	}...)
 	checkDeletes := c.Delete && !c.Compact && !c.TieredCopy() // without waiting for the cleaner or an upload
 	// The estimate below needs segments to be deleted at the first check that finds them over the limit. In any other case, the
 	// higher estimate by time stays. bytes is its divisor.

@@ -249,30 +249,37 @@ func (r *resolver) tried(key, text string) *units.FieldError {
 // source returns the key that determines a setting, and its text: the setting itself, its first synonym that is set, or
 // the setting with its default.
 func (r *resolver) source(key string) (from, text string) {
-	if text, ok := r.in.Given(key); ok {
-		return key, text
+	i, text := r.sourceSlot(key)
+	return slots[i].key, text
+}
+
+// sourceSlot is [resolver.source] with the slot of that key.
+func (r *resolver) sourceSlot(key string) (from int, text string) {
+	i := slotOf[key]
+	if at, found := r.in.find(i); found {
+		return i, r.in.given[at].text
 	}
-	row := &settings[slotRow(key)]
-	for _, syn := range row.Inherits {
-		if text, ok := r.in.Given(syn.Key); ok {
-			return syn.Key, text
+	row := &settings[slots[i].row]
+	for k := range row.Inherits {
+		if at := r.in.indexOf(row.Inherits[k].Key); at >= 0 {
+			return r.in.given[at].slot, r.in.given[at].text
 		}
 	}
 	// Other settings can replace a default: a tiered topic's local retention raises the total one, max.message.bytes lowers the
 	// record size, and too many events lower the example throughput.
 	if text, ok := r.in.impliedRetention(key); ok {
-		return key, text
+		return i, text
 	}
 	if text, ok := r.in.impliedRecordSize(key); ok {
-		return key, text
+		return i, text
 	}
 	if key == "produce" && r.in.example != "" {
-		return key, r.in.example
+		return i, r.in.example
 	}
 	if len(row.Older) == 0 {
-		return key, row.Default // a shortcut: the default is the same in all Kafka versions, and In would copy the row
+		return i, row.Default // a shortcut: the default is the same in all Kafka versions, and In would copy the row
 	}
-	return key, row.In(r.version).Default
+	return i, row.In(r.version).Default
 }
 
 // given reports whether a setting or one of its broker synonyms is set.
@@ -305,8 +312,7 @@ func (r *resolver) soundGroups(groups ...Group) bool {
 
 // usable returns a setting's effective text and its slot. An invalid text is replaced by the default.
 func (r *resolver) usable(key string) (slot, string) {
-	from, text := r.source(key)
-	i := slotOf[from]
+	i, text := r.sourceSlot(key)
 	if slices.Contains(r.wrong, i) {
 		i = slotOf[key]
 		text = settings[slots[i].row].In(r.version).Default
@@ -384,6 +390,8 @@ func (r *resolver) log() sim.LogConfig {
 		s, text := r.usable(key)
 		row := &settings[s.row]
 		switch {
+		case s.synonym < 0 && text == row.Default: // c has it already
+			continue
 		case row.Kind == KindFraction:
 			// A fraction is also a number, but is held in billionths. Kafka expects a decimal, such as 0.5.
 			text = row.text(validNumber(s, text))
