@@ -1,6 +1,7 @@
 package effect
 
 import (
+	"maps"
 	"math/rand/v2"
 	"testing"
 
@@ -28,7 +29,7 @@ func TestOfInputsIsOfTheirConfigs(t *testing.T) {
 		after := with(before, 2)
 		want := Of(ConfigOf(before), ConfigOf(after))
 		require.Equal(t, want, OfInputs(before, after), "%v, then %v", before, after)
-		if haveSameConfig(&before, &after) {
+		if maps.Equal(ConfigOf(before), ConfigOf(after)) {
 			same++
 		} else if want.Loss != NoLoss {
 			lossy++

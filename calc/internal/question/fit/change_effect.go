@@ -135,9 +135,12 @@ func (d Disks) hasSafeMetadata() bool {
 // staysYounger reports whether a size limit deletes every record before it has some age, at the specified throughput. More partitions
 // than were assumed would keep their records for longer, and a measured size may be from a time with less traffic.
 func (t changedSide) staysYounger(age units.Millis) bool {
-	s, err := core.NewScenario(t.input)
 	countUnknown := t.countAssumed || t.input.IsSet("topic.produce") && !t.input.IsSet("partitions")
-	if err != nil || !t.input.HasThroughput() || countUnknown || t.size != nil || t.age() > age {
+	if !t.input.HasThroughput() || countUnknown || t.size != nil || t.age() > age {
+		return false
+	}
+	s, err := core.NewScenario(t.input)
+	if err != nil {
 		return false
 	}
 	longest, known := limit.LongestAge(s)
