@@ -22,9 +22,7 @@ func SimulateVaried(d *Description, progress func(done, all int) bool) (w, settl
 		return w, nil, sizes, nil
 	}
 	for i := range r.classes {
-		if c := &r.classes[i]; c.settled != nil {
-			c.simulated, c.settled = *c.settled, nil
-		}
+		r.classes[i].settle()
 	}
 	return w, r.workload(), sizes, nil
 }

@@ -39,7 +39,7 @@ func (a Axis) CleaningOf(t *sim.Timeline, high Series, sparseFiles bool, log sim
 			size += b.Indexes.High
 		}
 		return sim.Range[units.Bytes]{Low: size, High: size}
-	})
+	}, false)
 	for i := range without {
 		without[i] = min(without[i], high[i])
 	}

@@ -112,7 +112,7 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 	defer spentForecasters.Put(f)
 	m := *l.model()
 	t := l.topic(name)
-	m.times = make([]units.Millis, 0, c.Len()+1)
+	m.times = f.spentTimes[:0]
 	for i := range c.Len() {
 		m.times = append(m.times, units.Millis(i)*c.Span)
 	}
@@ -136,18 +136,24 @@ func (l *Logs) Continue(name string, partition int, c sums.Conditions) sums.Cont
 		r = *r.ifFallLasts()
 	}
 	buffer := slices.Grow(f.usage[:0], len(m.times))[:len(m.times)]
-	*f = forecaster{model: &m, usage: buffer, sizeSeries: f.sizeSeries, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
+	*f = forecaster{model: &m, usage: buffer, spentTimes: m.times, sizeSeries: f.sizeSeries, shapes: map[shape]*sample{}, noLow: c.PeaksOnly, noHigh: !l.upper}
 	u := f.usageOf(&r, &config)
 	if skipsCheck {
 		u = u[1:]
 	}
 
-	out := sums.Continued{Low: make([]units.Bytes, c.Len()), High: make([]units.Bytes, c.Len())}
 	// u has a level for each time, and out one for each span between two times. The mean and high of a level are the peak since the
 	// previous time, and low is the size at that time.
-	for i, next := range u[1:] {
+	out := sums.Continued{High: make([]units.Bytes, c.Len())}
+	if !c.PeaksOnly {
+		out.Low = make([]units.Bytes, c.Len())
+	}
+	for i := range out.Low {
+		out.Low[i] = min(u[i].low, u[i+1].low)
+	}
+	for i := range out.High {
+		next := &u[i+1]
 		copied := next.meanCopy
-		out.Low[i] = min(u[i].low, next.low)
 		out.High[i] = next.mean
 		if l.upper { // without the part that rests on unknown configs or keys
 			out.High[i], copied = next.high-next.guess, next.highCopy

@@ -18,6 +18,7 @@ type forecaster struct {
 	config     *config
 	usage      usage
 	sizeSeries sizeSeries
+	spentTimes []units.Millis // memory for the times of the next [Logs.Continue]
 	shapes     map[shape]*sample
 	// A question that needs no lower or no upper end saves its simulations. The lower end is then 0, and the upper the mean.
 	noLow, noHigh bool
