@@ -26,6 +26,8 @@ See ` + manualSite + `changes.html
   partsize compare throughput=5MB/s retention.ms=7d --with retention.ms=3d
   partsize compare topics.csv brokers=6 disk=2TB --with throughput=2x
   partsize compare snapshot.json --with throughput=3x for=4d
+  partsize compare snapshot.json --with throughput=3x for=4d in=45d \
+      retention=3d restore=auto
   partsize compare brokers=6 disk=2TB disk.used=60% replicas=3 \
       --with fraud:throughput=2MB/s fraud:retention=3d
 

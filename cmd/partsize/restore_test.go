@@ -6,9 +6,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -82,6 +85,45 @@ func TestGuardsARestoreIsNeverTooEarlyNorLaterThanItMust(t *testing.T) {
 	}
 }
 
+// Above the limit, no day is safe. Most days are still far better than the end of the load.
+func TestGuardsARetentionThatNeverFitsAgainStillHasItsDays(t *testing.T) {
+	t.Setenv("SOURCE_DATE_EPOCH", "1798761600") // 2027-01-01
+	date := func(days int) string { return time.Date(2027, 1, 1+days, 0, 0, 0, 0, time.UTC).Format(time.DateOnly) }
+	levels := regexp.MustCompile(`never fits again: a disk would need (\d+) % if it returns \d+ days after the load has ended \((\d+) days after the cut\)\. ` +
+		`Restored when the load ends, a disk would need (\d+) %`)
+	r := rand.New(rand.NewPCG(211, 2))
+	for range testsize.Pick(3, 12) {
+		s := drawSale(r)
+		s.used = 83 + r.IntN(14)
+		cut := fmt.Sprintf("%s retention=%dd restore=%s", s.load(), s.short, oneOfThese(r, "auto", fmt.Sprintf("%dd", s.lasts)))
+		said := levels.FindStringSubmatch(wordsOfScreen(t, "compare "+cut))
+		require.NotNil(t, said, cut)
+		number := func(i int) int { n, _ := strconv.Atoi(said[i]); return n }
+		after := number(2)
+		assert.InDelta(t, s.used, number(1), 2, cut)
+		assert.Contains(t, []int{0, 1}, after-s.lasts-s.short, "the records of the load have just expired: %s", cut)
+		assert.InDelta(t, s.peak(s.lasts), number(3), 3, cut)
+
+		_, script, _ := runIn(t, strings.Fields("export "+cut+" --topic clicks")...)
+		assert.Contains(t, script, fmt.Sprintf("# Cut on %s. Do not restore before %s", date(s.starts), date(s.starts+after)), cut)
+	}
+	_, script, _ := runIn(t, strings.Fields("export brokers=6 disk=4TB replicas=3 disk.used=93% retention=7d --with retention=5d restore=auto --topic clicks")...)
+	assert.Contains(t, script, "# Cut on 2027-01-01.\n", "without a load, the day of the restore changes nothing")
+}
+
+func TestGuardsASizeLimitThatEndsKeepsAsLittleAsOneThatStays(t *testing.T) {
+	t.Parallel()
+	keptFor := regexp.MustCompile(`logs, records stay for [^,]*|Topic logs keeps only about .*? because of retention.bytes=\w+`)
+	r := rand.New(rand.NewPCG(211, 3))
+	for range testsize.Pick(3, 12) {
+		cut := fmt.Sprintf("compare brokers=6 disk=9TB replicas=3 partitions=24 retention=7d orders:throughput=2MB/s logs:throughput=%dMB/s logs:retention.bytes=%s "+
+			"--with throughput=3x for=4d in=%dd logs:retention.bytes=%dGB", 5+r.IntN(5), oneOfThese(r, "40GB", "2TB"), oneOfThese(r, 0, 45), 5+r.IntN(20))
+		stays := keptFor.FindAllString(wordsOfScreen(t, cut+" --details"), 2)
+		require.Len(t, stays, 2, cut)
+		assert.Equal(t, stays, keptFor.FindAllString(wordsOfScreen(t, cut+" restore=auto --details"), 2), cut)
+	}
+}
+
 func TestTheOutcomesOfARestore(t *testing.T) {
 	t.Parallel()
 	const today = "compare brokers=6 disk=2TB replicas=3 retention=7d today=steady-state "
@@ -90,6 +132,8 @@ func TestTheOutcomesOfARestore(t *testing.T) {
 		{today + "disk.used=93% --with retention=5d restore=auto", `never fits again: a disk would need 93 %.* Fix disk=`},
 		{today + "disk.used=90% --with retention=3d restore=auto replicas=2", "once the reassignment has ended"},
 		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=9d", "Restore 9 days after the cut, and no earlier than 2 days after the load"},
+		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=4d", `\(6 days after the cut\)\. A restore after 4 days is too early`},
+		{today + "disk.used=55% --with throughput=3x for=4d --for retention", "restore=auto with the solution in place of --for"},
 		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=140h", `\(5 days 20 hours after the cut\)\. Restored`},
 		{today + "--service msk disk.used=55% disk.max=10TB --with throughput=6x for=4d retention=1d restore=auto", `\(5 days after the cut`},
 		{today + "--service msk disk.used=55% disk.max=10TB --with throughput=6x for=4d retention=1d restore=4d", "makes autoscaling enlarge the disks"},
@@ -240,8 +284,9 @@ func TestTheTimesOfAChangeAreReadOrRefused(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(report, "Cut on 2027-11-26. Restore on 2027-12-02"), "the report and its script: %s", report)
 	assert.Contains(t, report, "throughput.in=329d")
 	for line, says := range map[string]string{
-		sale + "in=2026-11-26":                   "not a date within the next 10 years",
-		sale + "in=2027-02-30":                   "not a date within the next 10 years",
+		sale + "in=2026-11-26": "not a date within the next 10 years",
+		sale + "in=2027-02-30": "not a date within the next 10 years",
+		today + "throughput=3x for=4d restore=auto --for retention": "in place of the search",
 		sale + "restore=soon":                    "use auto",
 		today + "retention=14d retention.for=3d": "restore=3d",
 		today + "retention=9d restore=3d":        "only ends a shorter retention",
