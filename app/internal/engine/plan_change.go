@@ -240,7 +240,7 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 		figure = spelledOut(time)
 		label = fmt.Sprintf("Restore after %s", figure)
 	case key == view.RestoreSetting:
-		label = "Restore it on the first safe day"
+		label = "Restore on the safe day"
 	case key == view.DurationSetting && err == nil && topic == "":
 		figure = spelledOut(time)
 		label = fmt.Sprintf("End the load after %s", figure)
