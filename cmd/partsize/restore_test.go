@@ -116,11 +116,17 @@ func TestGuardsASizeLimitThatEndsKeepsAsLittleAsOneThatStays(t *testing.T) {
 	keptFor := regexp.MustCompile(`logs, records stay for [^,]*|Topic logs keeps only about .*? because of retention.bytes=\w+`)
 	r := rand.New(rand.NewPCG(211, 3))
 	for range testsize.Pick(3, 12) {
-		cut := fmt.Sprintf("compare brokers=6 disk=9TB replicas=3 partitions=24 retention=7d orders:throughput=2MB/s logs:throughput=%dMB/s logs:retention.bytes=%s "+
-			"--with throughput=3x for=4d in=%dd logs:retention.bytes=%dGB", 5+r.IntN(5), oneOfThese(r, "40GB", "2TB"), oneOfThese(r, 0, 45), 5+r.IntN(20))
+		rate, old, starts, short := 5+r.IntN(5), oneOfThese(r, "40GB", "2TB", "-1"), oneOfThese(r, 0, 45), 5+r.IntN(20)
+		load := fmt.Sprintf("compare brokers=6 disk=9TB replicas=3 partitions=24 retention=7d orders:throughput=2MB/s logs:throughput=%dMB/s logs:retention.bytes=%s "+
+			"--with throughput=3x for=4d in=%dd", rate, old, starts)
+		cut := fmt.Sprintf("%s logs:retention.bytes=%dGB", load, short)
 		stays := keptFor.FindAllString(wordsOfScreen(t, cut+" --details"), 2)
 		require.Len(t, stays, 2, cut)
 		assert.Equal(t, stays, keptFor.FindAllString(wordsOfScreen(t, cut+" restore=auto --details"), 2), cut)
+
+		steps := fmt.Sprintf("logs:steps=%dd retention.bytes=%dGB; %dd retention.bytes=%s", starts, short, starts+6, old)
+		_, screen, _ := runIn(t, append(strings.Fields(load), steps, "--details")...)
+		assert.Equal(t, stays, keptFor.FindAllString(strings.Join(strings.Fields(screen), " "), 2), "%s %s", load, steps)
 	}
 }
 

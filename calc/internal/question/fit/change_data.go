@@ -1,8 +1,10 @@
 package fit
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -48,14 +50,14 @@ func (f FromToday) cutRetention() (fact brief.Part) {
 	var most units.Millis
 	for _, t := range f.Topics() {
 		keepsTime := t.Was != nil && t.Log.RetentionMs == t.Old.RetentionMs
-		if keepsTime && !t.Load().Ends() || t.Log.RetentionBytes < 0 || t.Log.Compact || !t.HasThroughput() {
+		if keepsTime && !t.Load().Ends() || t.Log.Compact || !t.HasThroughput() {
 			continue
 		}
-		s, err := t.Scenario()
-		if err != nil { // the question reports it
+		own, during := t.Inputs()
+		if hasLimit := t.Log.RetentionBytes >= 0 || during != nil && during.IsSet("retention.bytes"); !hasLimit {
 			continue
 		}
-		if cut := why.CutShort(s); cut != nil && cut.Wanted-cut.Kept > most {
+		if cut := cmp.Or(cutShortOf(during), cutShortOf(&own)); cut != nil && cut.Wanted-cut.Kept > most {
 			kept := brief.InTopic{Fact: brief.KeptOnly{Kept: cut.Kept, Wanted: cut.Wanted}}
 			if f.SeveralTopics && !cluster.IsDiskUsage(t.Topic) {
 				kept.Name = textfmt.Shown(t.Name)
@@ -64,6 +66,18 @@ func (f FromToday) cutRetention() (fact brief.Part) {
 		}
 	}
 	return fact
+}
+
+// cutShortOf is [why.CutShort] for an input, which may be nil.
+func cutShortOf(in *core.Input) *brief.CutShort {
+	if in == nil {
+		return nil
+	}
+	s, err := core.NewScenario(*in)
+	if err != nil { // the question reports it
+		return nil
+	}
+	return why.CutShort(s)
 }
 
 // smallestRack explains the level of a change that leaves one rack with fewer brokers than another. Otherwise it returns nil.
