@@ -433,12 +433,6 @@ func hasOrder(date string) bool {
 	return lead != "" && len(lead) <= 2 && strings.Trim(date, "0123456789/-") == ""
 }
 
-// ParseDay returns midnight UTC of a date such as 2027-11-26.
-func ParseDay(date string) (_ units.Millis, ok bool) {
-	t, err := time.Parse(time.DateOnly, strings.TrimSpace(date))
-	return units.Millis(t.UnixMilli()), err == nil
-}
-
 // parseDate returns midnight UTC of a date. Numbers separated by dots never have the month first.
 func parseDate(date string, order dateOrder) (units.Millis, bool) {
 	text := dateSeparators.Replace(date)

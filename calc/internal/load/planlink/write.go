@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
@@ -22,6 +23,7 @@ func Write(d planfile.Document) link.State {
 	if d.Baseline != nil {
 		rates.Cluster = rates.Cluster.Without(planfile.UsedKey) // they do not know it
 	}
+	rates.Cluster = withHorizonInDays(rates.Cluster)
 	state := meaningOf(rates.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
 	plan := Read(state)
 	if plan.Cluster.Get(spreadOption) == planfile.Listed && d.Cluster.Get(spreadOption) != planfile.Listed {
@@ -38,6 +40,16 @@ func Write(d planfile.Document) link.State {
 		}
 	}
 	return state.With(typedOption, link.Encode(typed)).With(BaselineOption, baselineOf(d))
+}
+
+// withHorizonInDays returns a cluster with a time in place of the date of its horizon. The views about one topic know no calendar, and
+// [typedOption] restores the date.
+func withHorizonInDays(shared link.Pairs) link.Pairs {
+	c, date := calendar.Calendar{Origin: calendar.Parse(shared.Get(planfile.DayKey))}, calendar.Parse(shared.Get("horizon"))
+	if c.Origin.IsZero() || !date.After(c.Origin) {
+		return shared
+	}
+	return shared.With("horizon", c.Until(date).Text())
 }
 
 // withoutOptions returns rows without the keys that a link would read as options of the whole plan. [typedOption] restores them.

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -12,6 +13,12 @@ func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 	if isDuration(p) {
 		lasts, problem := ReadDuration(p)
 		return lasts.Text(), problem
+	}
+	if problem := rejectPlainNumber(p); problem != nil && (isStart(p) || isRestore(p)) {
+		return "", problem
+	}
+	if isHorizon(p.Key) && !calendar.Parse(p.Value).IsZero() {
+		return p.Value, nil
 	}
 	if isStart(p) {
 		starts, problem := readStart(p)

@@ -1,0 +1,210 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/calendar"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/regexp"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file reads the dates in the settings in, restore and horizon. They count from the day of today's figures, so that a stored plan has
+// the same answer whenever it is opened.
+
+const horizonKey = "horizon"
+
+var (
+	onlyDigits = regexp.MustCompile(`^\s*\d[\d,_]*(\.\d*)?\s*$`)
+	// anyDate matches the spellings of a date with a year.
+	anyDate = regexp.MustCompile(`(?i)^\s*(\d{4}[-/.]\d\d?([-/.]\d\d?.*)?|\d\d?[-/.]\d\d?[-/.]\d{2,4}|.*\b(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec).*)\s*$`)
+	// bareDate matches one without separators, which is a number of milliseconds too.
+	bareDate = regexp.MustCompile(`^\s*20\d\d(0[1-9]|1[0-2])[0-3]\d\s*$`)
+)
+
+// Calendar returns from when the times of the input count, and whether it has a date.
+func (in *Input) Calendar() calendar.Calendar {
+	c := calendar.Calendar{Origin: in.scannedAt(), Today: calendar.Parse(in.Day), HasDate: in.typedDates() != nil}
+	if c.Origin.IsZero() {
+		c.Origin = calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))
+	}
+	return c
+}
+
+// scannedAt returns the zero time without a scan.
+func (in *Input) scannedAt() (none time.Time) {
+	if in.Inventory == nil {
+		return none
+	}
+	if c := cluster.Observed(in.Inventory); c != nil && c.TakenAt != 0 {
+		return time.UnixMilli(int64(c.TakenAt)).UTC()
+	}
+	return none
+}
+
+// typedDates returns the settings that were typed as a date.
+func (in *Input) typedDates() (settings []core.Pair) {
+	add := func(key string, day time.Time) {
+		if !day.IsZero() {
+			settings = append(settings, core.Pair{Key: key, Value: calendar.Text(day)})
+		}
+	}
+	if in.starts != nil {
+		add(cluster.InKey, in.starts.date)
+	}
+	add(cluster.RestoreKey, in.restore.date)
+	add(horizonKey, in.horizonDate)
+	return settings
+}
+
+// Schedule returns the start of a load and the end of a cut as they were typed: a date stays a date.
+func (in *Input) Schedule() (settings []core.Pair) {
+	if in.starts != nil {
+		settings = append(settings, core.Pair{Key: cluster.InKey, Value: in.starts.text()})
+	}
+	if in.restore.ends() {
+		settings = append(settings, core.Pair{Key: cluster.RestoreKey, Value: in.restore.text()})
+	}
+	return settings
+}
+
+// HorizonDate returns the horizon if it was typed as a date, or "". The settings have the time until then.
+func (in *Input) HorizonDate() string { return calendar.Text(in.horizonDate) }
+
+// withoutDayOfFigures notes [planfile.DayKey], and returns the plan without it. An argument with the usage of the disks is of today.
+func (in *Input) withoutDayOfFigures(d planfile.Document) planfile.Document {
+	day := strings.TrimSpace(d.Cluster.Get(planfile.DayKey))
+	if day == "" {
+		return d
+	}
+	if calendar.Parse(day).IsZero() {
+		problem := invalid(core.Pair{Key: planfile.DayKey, Value: day}, "is not a date", "use the day on which today's figures were entered, as YYYY-MM-DD")
+		in.unreadable = append(slices.Clip(in.unreadable), problem)
+	} else if in.DayOfFigures == "" {
+		in.DayOfFigures = day
+	}
+	if in.Day != "" && !in.InBlock && valueOf(in.Settings, UsedKey) != "" {
+		in.DayOfFigures = in.Day
+	}
+	d.Cluster = d.Cluster.Without(planfile.DayKey)
+	return d
+}
+
+// rejectPlainNumber returns the problem of a typed time without a unit, or nil. It would be milliseconds, but is meant as days or as a date.
+func rejectPlainNumber(p core.Pair) *units.FieldError {
+	if !onlyDigits.MatchString(p.Value) || strings.Trim(p.Value, "0 ") == "" {
+		return nil
+	}
+	return invalid(p, "is a number without a unit", "use a time such as 6d, or a date as YYYY-MM-DD")
+}
+
+// isHorizon reports whether a key is one of the names of the horizon.
+func isHorizon(key string) bool {
+	r, _ := notation.Read(key, "1d")
+	return r.Key == horizonKey
+}
+
+// isDatedHorizon reports whether a setting is a horizon that is meant as a date, in any spelling.
+func (in *Input) isDatedHorizon(p core.Pair) bool {
+	mayBeDate := strings.ContainsAny(p.Value, "0123456789") && len(p.Value) >= len("1.1.27") // most values need no further test
+	return mayBeDate && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !in.isStored() && bareDate.MatchString(p.Value))
+}
+
+// withHorizonInDays turns the date of a horizon into the time until then.
+func (in *Input) withHorizonInDays(settings []core.Pair) []core.Pair {
+	for i, p := range slices.Backward(settings) {
+		if p.Key != horizonKey || !in.isDatedHorizon(p) {
+			continue
+		}
+		date := calendar.Parse(p.Value)
+		problem := invalid(p, "is not a valid date", "use YYYY-MM-DD, or a time such as 1y")
+		if !date.IsZero() {
+			problem = in.checkDate(p)
+		}
+		days := in.Calendar().Until(date)
+		if problem == nil && days == 0 {
+			problem = invalid(p, "leaves no time to plan for", "use a later date")
+		}
+		if settings = slices.Clone(settings); problem != nil {
+			in.unreadable, settings = append(slices.Clip(in.unreadable), problem), slices.Delete(settings, i, i+1)
+		} else {
+			settings[i].Value, in.horizonDate = inDays(days), date
+		}
+	}
+	if !in.horizonDate.IsZero() && valueOf(settings, horizonKey) != inDays(in.Calendar().Until(in.horizonDate)) { // a change has replaced it
+		in.horizonDate = time.Time{}
+	}
+	return settings
+}
+
+func inDays(t units.Millis) string { return fmt.Sprintf("%dd", int64(t/units.Day)) } //text:no
+
+// checkDate returns the problem that any setting with a date can have, or nil. Stored input still opens after its date.
+func (in *Input) checkDate(p core.Pair) *units.FieldError {
+	c, date := in.Calendar(), calendar.Parse(p.Value)
+	switch {
+	case in.InBlock && in.DayOfFigures == "":
+		return invalid(p, "is a date, so the block would have another answer every day", "use a time such as 45d")
+	case c.Origin.IsZero():
+		return invalid(p, "cannot be counted from today", "use a time such as 45d")
+	case date.Before(c.Today) && (!in.isStored() || c.Until(date) < 0):
+		return invalid(p, "has passed", "use a later date, or a time such as 45d")
+	case c.Until(date) < 0:
+		return invalid(p, fmt.Sprintf("is before the day of today's figures, %s", c.DayAfter(0)), "use a later date, or a time such as 45d")
+	}
+	return nil
+}
+
+// scheduleProblems returns the problems of the dates in [Input.Schedule].
+func (in *Input) scheduleProblems() (problems []*units.FieldError) {
+	for _, p := range in.typedDates() {
+		if p.Key == horizonKey {
+			continue
+		}
+		c := in.Calendar()
+		starts, _ := in.LoadStarts()
+		switch problem, days := in.checkDate(p), c.Until(calendar.Parse(p.Value)); {
+		case problem != nil:
+			problems = append(problems, problem)
+		case problems != nil: // the restore counts from the start
+		case p.Key == cluster.InKey && days > usage.LongestFill:
+			problems = append(problems, invalid(p, "is not a date within the next 10 years", "use an earlier date"))
+		case p.Key == cluster.RestoreKey && days <= starts:
+			problems = append(problems, invalid(p, fmt.Sprintf("is not after the cut, which starts on %s", c.DayAfter(starts)), "use a later date, or auto"))
+		case p.Key == cluster.RestoreKey && days-starts > cluster.PlannedTime:
+			problems = append(problems, invalid(p, fmt.Sprintf("is over 1 year after the cut, which starts on %s", c.DayAfter(starts)), "use an earlier date, or auto"))
+		}
+	}
+	return problems
+}
+
+// warnOfAge says how old the figures of a stored plan are, and which of its dates have passed. A scan has its own warning about its age.
+func (in *Input) warnOfAge() {
+	c := in.Calendar()
+	if in.InBlock || c.Age() == 0 {
+		return
+	}
+	if in.scannedAt().IsZero() {
+		in.warn("today's figures are %s old, and all times count from %s; enter the current ones before you act", format.SpellOut(format.Duration(c.Age())), c.DayAfter(0))
+	}
+	for _, p := range in.typedDates() {
+		switch {
+		case !calendar.Parse(p.Value).Before(c.Today) || in.checkDate(p) != nil:
+		case p.Key == cluster.InKey:
+			in.warn("the start of the load, %s, has passed", p.Value)
+		case p.Key == cluster.RestoreKey:
+			in.warn("the day of the restore, %s, has passed", p.Value)
+		default:
+			in.warn("the end of the time to plan for, %s, has passed", p.Value)
+		}
+	}
+}
