@@ -24,9 +24,10 @@ type Fit struct {
 // Phrase returns words such as "the data fits:".
 func (f Fit) Phrase(w Words) Phrase {
 	lost := f.Lost != usage.NoFailure
-	fits := w.Say("the data fits")
+	fits, exceeds := w.Say("the data fits"), w.Say("the data exceeds the %s usage limit", f.Limit)
 	if f.Until > 0 {
 		fits = w.Say("the data fits %s", ForNext(f.Until))
+		exceeds = w.Say("no disk fills up %s, but one exceeds the %s usage limit", ForNext(f.Until), f.Limit)
 	}
 	switch {
 	case f.Status == OK && f.OrBroker:
@@ -36,9 +37,9 @@ func (f Fit) Phrase(w Words) Phrase {
 	case f.Status == OK:
 		return w.Say("%s:", fits)
 	case f.Status == Tight && lost:
-		return w.Say("%s, but exceeds the %s usage limit after %s:", fits, f.Limit, Lost(f.Lost))
+		return w.Say("%s after %s:", exceeds, Lost(f.Lost))
 	case f.Status == Tight:
-		return w.Say("%s, but exceeds the %s usage limit:", fits, f.Limit)
+		return w.Say("%s:", exceeds)
 	case lost:
 		return w.Say("the data does not fit after %s:", Lost(f.Lost))
 	}
