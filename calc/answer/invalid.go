@@ -102,7 +102,7 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 		}
 		if i < len(j.in.Problems) { // the caller's own come first
 			one.Hint = j.in.Problems[i].Hint
-		} else if p.File == "" && strings.HasSuffix(p.Text, core.ProblemUnknownSetting) {
+		} else if p.ResemblesNoKey {
 			one.Hint = listsSettings
 		}
 		e.Problems = append(e.Problems, one)

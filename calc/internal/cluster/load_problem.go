@@ -44,6 +44,8 @@ type Problem struct {
 	Setting string // the key of the setting at fault, if there is one
 	Topic   string // the topic whose own setting is at fault, if there is one
 	Before  int    // line of the conflicting definition; 0: none
+	// ResemblesNoKey reports that a typed setting is unknown, and that Text suggests no other.
+	ResemblesNoKey bool
 }
 
 // Says returns the message, with the line of a conflicting definition if there is one.

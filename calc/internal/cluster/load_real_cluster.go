@@ -40,7 +40,7 @@ type realCluster struct {
 func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 
 // addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
-func (l *loader) addRealCluster(settings []core.Pair) {
+func (l *loader) addRealCluster(settings []core.Pair, leaving []int32) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
@@ -63,7 +63,7 @@ func (l *loader) addRealCluster(settings []core.Pair) {
 	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
 		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
-		l.addAbsentBrokers(NamedRemovals(settings))
+		l.addAbsentBrokers(slices.Concat(NamedRemovals(settings), leaving))
 		l.addObstacles()
 		l.closeEmptiedBrokers()
 	}
@@ -154,7 +154,7 @@ func (l *loader) addAbsentBrokers(removed []int32) {
 			today.Down = append(today.Down, id)
 			l.broker(index, id)
 			if !slices.Contains(removed, id) {
-				l.warn(inventory.Place{}, "%s", AssumedReturn(id))
+				l.warn(inventory.Place{}, "broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
 			}
 		}
 	}

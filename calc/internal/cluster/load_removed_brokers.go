@@ -120,11 +120,6 @@ func NamedRemovals(settings []core.Pair) []int32 {
 	return parseBrokerIDs(valueOf(settings, RemoveBrokerKey))
 }
 
-// AssumedReturn is the warning about a broker that is down, unless [RemoveBrokerKey] names it.
-func AssumedReturn(id int32) string {
-	return fmt.Sprintf("broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
-}
-
 // closeEmptiedBrokers keeps new replicas away from the brokers that a running reassignment takes all replicas from.
 func (l *loader) closeEmptiedBrokers() {
 	loses, keeps := map[int32]bool{}, map[int32]bool{}

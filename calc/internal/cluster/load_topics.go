@@ -542,7 +542,7 @@ func (l *loader) reject(topic string, err error) {
 		if topic != "" {
 			text = fmt.Sprintf("topic %q: %s", topic, text)
 		}
-		problem := &Problem{Text: text, Setting: p.Key, Topic: topic}
+		problem := &Problem{Text: text, Setting: p.Key, Topic: topic, ResemblesNoKey: p.Problem == core.ProblemUnknownSetting && p.WayOut() == ""}
 		if l.problems.put(problem); l.problems.causes == nil {
 			l.problems.causes = map[*Problem]*units.FieldError{}
 		}

@@ -52,16 +52,6 @@ func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
 	return sizes
 }
 
-// HasRest reports whether some topic on disks of a known size keeps more than its throughput and its settings explain.
-func (s *Scenario) HasRest() bool {
-	for _, size := range s.measuredSizes(false) {
-		if size.IsScaled() || size.Rest() > 0 {
-			return cluster.BrokersOf(s.mergeAll(false).Description).Disk() > 0
-		}
-	}
-	return false
-}
-
 // HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
 func (s *Scenario) HasMeasuredSizes() bool {
 	inTable := func(t inventory.Topic) bool {
