@@ -120,7 +120,7 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	}
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
 	if r.delta != nil && !today.IsFull() {
-		r.Assumed = append(r.Assumed, r.delta.Assumed...)
+		r.Assumed = cluster.MergeAssumptions(r.Assumed, r.delta.Assumed)
 	}
 	return nil
 }
