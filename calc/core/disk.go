@@ -143,7 +143,10 @@ func (in Input) Doubled() Input {
 	}
 	text, given := in.Given("produce.series")
 	if points, err := parseSeries(text); given && err == nil {
-		series := []byte{}
+		var series []byte
+		if _, isWhole := CutWholeTopic(text); isWhole {
+			series = []byte(WholeTopic)
+		}
 		for i, p := range points {
 			if i > 0 {
 				series = append(series, ',')

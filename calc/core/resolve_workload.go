@@ -27,8 +27,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 	_, text = r.usable("produce.weekly")
 	w.weekly, _ = parseWeights(text, true)
 	_, text = r.usable("produce.series")
-	points, _ := parseSeries(text)
-	w.setSeries(points)
+	w.setSeries(partitionSeries(text, s.partitions))
 	_, text = r.usable(usage.LoadKey)
 	if w.load = usage.ParseLoad(text); len(w.series) == 0 { // a series does not grow
 		w.load, w.rate = w.load.BeforeGrowth(w.rate, usage.Growth(w.growth))

@@ -58,6 +58,7 @@ func parseSeries(text string) (points []ratePoint, err *units.FieldError) {
 	if strings.TrimSpace(text) == "" {
 		return nil, nil
 	}
+	text, _ = CutWholeTopic(text)
 	points = validSeries.GetComplete(text, func() ([]ratePoint, bool) {
 		points, err = parseRatePoints(text)
 		return points, err == nil

@@ -32,6 +32,9 @@ type Series struct {
 	// TopicMetric is the name of the column if that is a metric which Kafka does not have per partition, or else "". A saved plan
 	// leaves it out, because its scope was decided when it was saved.
 	TopicMetric string `json:"-"`
+	// Topic is the topic that the column names, or "". OfPartition reports that the file names a single partition.
+	Topic       string `json:"-"`
+	OfPartition bool   `json:"-"`
 }
 
 // Piece is a period and its traffic. Merging rows into pieces preserves the total, which is rounded down once.
@@ -359,6 +362,7 @@ func (s *seriesReader) finish() (*Series, error) {
 	}
 	l := s.layout
 	series := &Series{Unit: l.unit.kind, Absolute: l.clock.absolute(), Rows: s.rows, TopicMetric: l.topicMetric}
+	series.Topic, series.OfPartition = s.subject()
 	if series.Absolute {
 		series.Epoch = min(s.first, s.last.time) - l.clock.shift
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -37,14 +36,11 @@ func (j *job) readPasted() pasted {
 		}}
 	loaded := answer.Load(in)
 	var problems []string
-	if inv := loaded.Inventory(); len(inv.Series) == 1 && inv.Series[0].Series.TopicMetric != "" { // the page has no field for a scope
-		in.SeriesScope = "topic"
-		if len(inv.Topics) == 0 {
-			in.Settings = []core.Pair{{Key: "partitions", Value: cmp.Or(j.Settings.Get("partitions"), "1")}}
+	if inv := loaded.Inventory(); len(inv.Series) == 1 {
+		if in.SeriesScope = "topic"; inv.Series[0].Series.OfPartition {
+			in.SeriesScope = "partition"
 		}
 		loaded = answer.Load(in)
-		problems = append(problems, fmt.Sprintf("Column '%s' measures the whole topic, so it was divided among the partitions. "+
-			"Paste it again if you change their number.", inv.Series[0].Series.TopicMetric))
 	}
 	s, err := loaded.Link()
 	inv := loaded.Inventory()
@@ -117,7 +113,7 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 		case p.Key == "partition.size":
 			keys = append(keys, "topic.size", "oldest.record", "skew", view.MeasuredRetention)
 		case p.Key == "produce.series":
-			keys = append(keys, "produce", "topic.produce", "produce.daily", "produce.weekly", "produce.growth")
+			keys = slices.Concat(keys, view.ReplacedBySeries, []string{"produce.growth"})
 		}
 	}
 	if topic != nil && (len(topic.Settings) > 0 || topic.Partitions != nil) { // what it omits is not overridden

@@ -77,12 +77,14 @@ func (c *columns) setOwnTry(row int, key, text string) {
 		unchanged = today.Get(key)
 	}
 	c.write(row, key, cmp.Or(text, unchanged), text != "" && text == cmp.Or(forAll, c.Entry(row, key).Today))
-	switch {
-	case key != PerTopic:
-	case text != "":
-		c.write(row, PerPartition, "", false)
-	case c.IsTyped():
-		c.write(row, PerPartition, today.Get(PerPartition), false)
+	for _, other := range replacedByRate {
+		switch {
+		case key != PerTopic:
+		case text != "":
+			c.write(row, other, "", false)
+		case c.IsTyped():
+			c.write(row, other, today.Get(other), false)
+		}
 	}
 }
 
@@ -120,6 +122,9 @@ func (c *columns) setToday(row int, key, text string) {
 		c.setUnshownDisk(text, was.Try)
 	default:
 		c.write(row, holder, text, false)
+		if key == PerTopic && text != "" {
+			c.write(row, view.SeriesKey, "", false)
+		}
 		if holder != key {
 			c.setOwnTry(row, key, was.Try)
 		}
@@ -142,7 +147,7 @@ func (c *columns) setTypedToday(row int, key, text string) {
 		topic.Settings, topic.Origins = topic.Settings.With(key, text), withoutOrigin(topic.Origins, key)
 		switch {
 		case key == PerTopic && text != "":
-			topic.Settings = topic.Settings.Without(PerPartition)
+			topic.Settings = topic.Settings.Without(replacedByRate...)
 		case strings.HasSuffix(key, "retention.ms") && key != view.MeasuredRetention: // today's retention explains today's size
 			topic.Settings = topic.Settings.Without(view.MeasuredRetention)
 			c.write(row, view.MeasuredRetention, "", false)

@@ -215,15 +215,15 @@ func (s *Store) UsesSolution() bool {
 
 // AddTopic adds a topic with the partition count and the replication factor of the last one, or with the usual replicas in a change.
 // It has no throughput, because only the user knows that.
-func (s *Store) AddTopic() {
-	s.editPlan("", func(plan *view.Document) {
-		if c := columnsOf(plan); c != nil {
-			plan.Topics = append(view.TopicsOf(plan), view.Row{Name: c.unusedName(), Settings: view.Pairs{{Key: replicasKey, Value: c.usualReplicas()}}})
-			return
-		}
-		last := plan.Topics[len(plan.Topics)-1]
-		plan.Topics = append(plan.Topics, view.Row{Name: unusedName(plan.Topics), Settings: ValuesOf(last).Only("partitions", "replication.factor")})
-	})
+func (s *Store) AddTopic() { s.editPlan("", addTopic) }
+
+func addTopic(plan *view.Document) {
+	if c := columnsOf(plan); c != nil {
+		plan.Topics = append(view.TopicsOf(plan), view.Row{Name: c.unusedName(), Settings: view.Pairs{{Key: replicasKey, Value: c.usualReplicas()}}})
+		return
+	}
+	last := plan.Topics[len(plan.Topics)-1]
+	plan.Topics = append(plan.Topics, view.Row{Name: unusedName(plan.Topics), Settings: ValuesOf(last).Only("partitions", "replication.factor")})
 }
 
 func unusedName(rows []view.Row) (name string) {

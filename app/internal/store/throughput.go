@@ -100,6 +100,8 @@ func (s *Store) missingThroughput() string {
 	switch {
 	case s.InfersThroughput():
 		return "From the size"
+	case s.Valid.Get(view.SeriesKey) != "":
+		return "From the series"
 	case view.HasVolume(s.Valid) || s.ShowsOneTopic() && s.Embedded && s.Drawn != nil:
 		return ""
 	}

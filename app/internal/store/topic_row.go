@@ -16,6 +16,9 @@ import (
 // Messages is the field of a topic for a throughput in records per second.
 const Messages = "messages"
 
+// replacedByRate are the settings that a typed throughput of the topic replaces.
+var replacedByRate = []string{PerPartition, view.SeriesKey}
+
 // SettingOfField returns the setting that a field of a topic holds.
 func SettingOfField(key string) string {
 	if key == Messages {
@@ -112,7 +115,7 @@ func withField(row view.Row, key, text string) view.Row {
 	case key == PerTopic && view.HasSize(row.Settings) && !view.HasThroughput(row.Settings):
 		row.Settings = row.Settings.Without(volumeKeys...)
 	case key == PerTopic:
-		row.Settings = row.Settings.Without(PerPartition)
+		row.Settings = row.Settings.Without(replacedByRate...)
 	case key == TopicSize && !view.HasSize(row.Settings):
 		row.Settings = row.Settings.Without(PerTopic, PerPartition)
 	}
@@ -131,7 +134,7 @@ func withoutOrigin(options view.Pairs, key string) view.Pairs {
 // updated returns a topic with the values of a pasted one.
 func updated(row, pasted view.Row) view.Row {
 	if view.HasVolume(pasted.Settings) {
-		row.Settings = row.Settings.Without(volumeKeys...)
+		row.Settings = row.Settings.Without(volumeKeys...).Without(view.SeriesKey)
 	}
 	for _, p := range pasted.Settings {
 		row.Settings, row.Origins = row.Settings.With(p.Key, p.Value), withoutOrigin(row.Origins, p.Key)

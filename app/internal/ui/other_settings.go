@@ -56,10 +56,17 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 			return isIgnored || slices.Contains(shown, key)
 		})
 		add := Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: p.NoteProblem(Overrides, o.problem)})
-		return []any{first, El("div", Each(keys, func(key string) Node { return Field(p.Store.Field(key)) })),
+		return []any{first, El("div", Each(keys, p.otherSetting)),
 			El("div", add).On("keydown", p.finishOverrides).On("focusout", p.finishOverrides),
 			El("p.cap", AllKeysLink())}
 	})
+}
+
+func (p *Page) otherSetting(key string) Node {
+	if text := p.Text(key); view.IsLongSeries(view.Pair{Key: key, Value: text}) {
+		return El("div", SeriesLine{Series: view.SeriesOf(text), Field: If(!p.IsLocked(key), key)}.Draw())
+	}
+	return Field(p.Store.Field(key))
 }
 
 // OverridesHint is the placeholder of a field [Overrides].

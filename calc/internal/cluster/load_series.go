@@ -15,8 +15,45 @@ import (
 // SeriesScopeFlag is the key of problems and assumptions about what a series measures.
 const SeriesScopeFlag = "--series-scope"
 
-// addSeries applies a traffic series to the selected topic, or else to the only topic without a throughput.
+// addSeries gives the topics their traffic series.
 func (l *loader) addSeries() {
+	l.addSeriesOfFile()
+	for i := range l.Topics {
+		l.takeWholeSeries(&l.Topics[i])
+	}
+	for i, c := range l.Changes { // [loader.override] has copied them
+		if create, creates := c.Do.(Create); creates {
+			l.takeWholeSeries(&create.Topic)
+			l.Changes[i].Do = create
+		}
+	}
+}
+
+// takeWholeSeries divides a series that says itself that it is for the whole topic.
+func (l *loader) takeWholeSeries(t *Topic) {
+	series, isOwn := lastValue(t.Settings, "produce.series")
+	if !isOwn {
+		series = valueOf(l.Settings, "produce.series")
+	}
+	if entries, isWhole := core.CutWholeTopic(series); isWhole {
+		t.wholeSeries, t.Settings = entries, append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: entries})
+		t.shareSeries()
+	}
+	if _, measured := t.origins.of("produce"); series != "" && measured && !l.isTyped("topic.produce", "produce", t.Name+":topic.produce", t.Name+":produce") {
+		t.Produce, t.unset.produce = units.Rate{}, true // a series replaces the average in the files
+	}
+}
+
+// WholeSeries returns a topic's series for all partitions together as a value of produce.series, or "" if it was not specified so.
+func WholeSeries(t *Topic) string {
+	if t.wholeSeries == "" || !names.HasKey(t.Settings, "produce.series") {
+		return ""
+	}
+	return core.WholeTopic + t.wholeSeries
+}
+
+// addSeriesOfFile applies a traffic series to the selected topic, or else to the only topic without a throughput.
+func (l *loader) addSeriesOfFile() {
 	all := l.Inventory.Series
 	if l.Series != nil {
 		all = append(slices.Clone(all), *l.Series)
@@ -42,9 +79,6 @@ func (l *loader) addSeries() {
 	fromFile := len(all) == 1 && !names.HasKey(t.Settings, "produce.series")
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
-		if _, measured := t.origins.of("produce"); measured && !names.HasKey(l.Use.Overrides, "topic.produce") && !names.HasKey(l.Use.Overrides, "produce") {
-			t.Produce, t.unset.produce = units.Rate{}, true
-		}
 		l.series = continuationOf(all[0].Series)
 		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: continued(all[0].Series, l.series)})
 	}
@@ -55,7 +89,7 @@ func (l *loader) addSeries() {
 		l.reject("", &scope)
 	case !given:
 	case l.SeriesScope == "topic":
-		t.wholeSeries = series
+		t.wholeSeries, _ = core.CutWholeTopic(series)
 		t.shareSeries()
 	case l.SeriesScope == "" && fromFile && all[0].Series.TopicMetric != "" && (t.Partitions > 1 || t.unset.partitions):
 		l.reject("", &units.FieldError{Key: "--series", Value: all[0].File,

@@ -121,7 +121,7 @@ func (v *View) otherPairs(row int, shown []string) (pairs []pair) {
 		}
 	}
 	for _, key := range used {
-		isShownElsewhere := key == view.MeasuredRetention && !v.change.IsTyped()
+		isShownElsewhere := key == view.MeasuredRetention && !v.change.IsTyped() || key == view.SeriesKey && v.hasLongSeries(row)
 		if !slices.Contains(keys, key) && !isShownElsewhere {
 			keys = append(keys, key)
 		}
@@ -133,6 +133,23 @@ func (v *View) otherPairs(row int, shown []string) (pairs []pair) {
 		}
 	}
 	return pairs
+}
+
+// hasLongSeries reports whether a topic has a series that only its line shows.
+func (v *View) hasLongSeries(row int) bool {
+	e := v.change.Entry(row, view.SeriesKey)
+	return row != view.ClusterRow && view.IsLongSeries(view.Pair{Key: view.SeriesKey, Value: cmp.Or(e.Try, e.Today)})
+}
+
+// seriesLines returns the series of a topic in both columns.
+func (v *View) seriesLines(row int) [2]ui.SeriesLine {
+	name, e := view.RowField(row, view.SeriesKey), v.change.Entry(row, view.SeriesKey)
+	today, try := v.seriesLine(view.TodayField(name), e.Today), v.seriesLine(name, e.Try)
+	today.Title, try.Title = "Today", "Try"
+	if !v.change.IsTyped() && v.change.Completion(row, view.SeriesKey) == "" { // the files show it
+		today.Field = ""
+	}
+	return [2]ui.SeriesLine{today, try}
 }
 
 const anotherSetting = "another-setting"

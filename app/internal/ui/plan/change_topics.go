@@ -51,10 +51,11 @@ func (v *View) changeTopics() ui.Node {
 }
 
 // offersRate reports whether the line of all topics has a field for today's throughput, which shows what the used space consists of.
-// Once that setting has had a Try, it keeps its line in the fold.
+// Beside topics, it has one only if that value counts. Once the setting has had a Try, it keeps its line in the fold.
 func (v *View) offersRate() bool {
-	v.table.hasTriedRate = v.table.hasTriedRate || v.change.Entry(view.ClusterRow, store.PerTopic).IsChanged()
-	return v.change.IsTyped() && view.TopicsOf(v.plan) == nil && !v.table.hasTriedRate
+	t, e := &v.table, v.change.Entry(view.ClusterRow, store.PerTopic)
+	t.hasTriedRate, t.hasRateToday = t.hasTriedRate || e.IsChanged(), t.hasRateToday || e.Today != ""
+	return v.change.IsTyped() && (view.TopicsOf(v.plan) == nil || t.hasRateToday) && !t.hasTriedRate
 }
 
 // allTopicsPairs returns the throughput, the retention and the replicas of all topics.
@@ -120,6 +121,7 @@ type changedRow struct {
 	Rate, Retention pair
 	Duration        []pair // see [View.durationPairs] and [View.restorePairs]
 	Growth          pair   // only of all topics
+	Series          [2]ui.SeriesLine
 	Details         []pair
 	Menu            []view.Choice // see [settingChoices]; nil unless all details are shown
 	Rejection       string
@@ -246,6 +248,13 @@ func (v *View) changedRow(row int) changedRow {
 	d := changedRow{Index: row, Name: v.cell(row, view.NameKey), Facts: v.facts(row), Rate: v.ratePair(row), Retention: v.topicPair(row, "retention.ms"),
 		Duration: append(v.durationPairs(row), v.restorePairs(row)...), Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
 	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Text(view.UsedKey) != ""
+	d.Series = v.seriesLines(row)
+	if d.Series[0].Series != nil {
+		d.Rate.Today.Placeholder = fromSeries
+	}
+	if d.Series[1].Series != nil {
+		d.Rate.Try.Placeholder = fromSeries
+	}
 	details := v.detailPairs(row, t.expanded[row])
 	if v.unfolds(slices.ContainsFunc(details, pair.needsAttention)) {
 		t.opened[row] = true
@@ -295,6 +304,7 @@ func drawChangedRow(d changedRow) ui.Node {
 	open := ui.Button(".bare", view.Action{Label: d.Facts, Act: actOpenTopic, Value: index}, "aria-expanded", ui.Bool(isOpen))
 	return ui.El("div.changed-topic"+kind, ui.Attrs{"role", "group", "aria-label", name, "data-topic", ui.If(kind == "", d.Name.value())},
 		ui.El("div.line.topic", ui.El("div", title, open), d.Rate.namedCells("Throughput"), ui.El("i"), d.Retention.namedCells("Retention")),
+		d.Series[0].Draw(), d.Series[1].Draw(),
 		ui.El("p.folded-changes", d.Changes, d.Rate.restoreButton(), d.Retention.restoreButton()),
 		drawProblems([]field{d.Name, d.Rate.Today, d.Rate.Try, d.Retention.Today, d.Retention.Try}),
 		ui.Each(d.Duration, func(p pair) ui.Node { return p.line(p.namedCells("")) }),

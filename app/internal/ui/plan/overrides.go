@@ -19,7 +19,7 @@ type draft struct {
 // overridesOf returns the settings of a topic, or of the cluster, that have no field.
 func (v *View) overridesOf(row int) view.Pairs {
 	if row != view.ClusterRow {
-		return v.plan.Topics[row].Settings.Without(v.rowKeys(row)...)
+		return slices.DeleteFunc(slices.Clone(v.plan.Topics[row].Settings.Without(v.rowKeys(row)...)), view.IsLongSeries)
 	}
 	fields := slices.Concat(v.clusterFields(), v.otherFields())
 	return slices.DeleteFunc(v.plan.Cluster.Without(link.ClusterSteps, view.SteadyKey), func(p view.Pair) bool { return hasField(fields, p.Key) })

@@ -43,7 +43,7 @@ var shortLabels = map[string]string{
 	store.PerTopic: "Throughput", store.PerPartition: "Per partition", "retention.ms": "Retention", "replication.factor": "Replication", "retention.bytes": "Retention size",
 }
 
-const off, on, unknown = "off", "on", "unknown" //text:yes
+const off, on, unknown, fromSeries = "off", "on", "unknown", "series" //text:yes
 
 var (
 	policies    = view.Choices("delete", "compact", "compact,delete") //text:no
@@ -127,6 +127,8 @@ func (v *View) cell(row int, key string) field {
 		f.UnitOf = v.valueAbove(row, key)
 		switch rate := v.answer.Topics[topic.Label()].Rate; {
 		case f.Look == solving:
+		case f.Text == "" && topic.Settings.Get(view.SeriesKey) != "":
+			f.Look, f.Placeholder = calculated, fromSeries
 		case view.HasCalculatedRate(topic) || f.value() == "" && rate != "":
 			f.Look, f.Placeholder = calculated, rate
 			f.Problem = ui.If(topic.Settings.Get(key) == "", f.Problem) // otherwise the field for messages has it
@@ -199,6 +201,7 @@ type rowFields struct {
 	Result                     view.TopicResult
 	Columns, Messages, Details []field // the first column is the name
 	Day                        dayNote
+	Series                     ui.SeriesLine
 	HasLog, CanRemove          bool
 }
 
@@ -206,7 +209,8 @@ type rowFields struct {
 func (v *View) row(row int) ui.Node {
 	t, name := &v.table, v.plan.Topics[row].Label()
 	d := rowFields{Index: row, Name: name, Result: v.answer.Topics[name],
-		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row), HasLog: v.page.Embed == nil}
+		Columns: v.cells(row, v.columnKeys(row)...), Day: v.dayNote(row),
+		Series: v.seriesLine(view.RowField(row, view.SeriesKey), v.plan.Topics[row].Settings.Get(view.SeriesKey)), HasLog: v.page.Embed == nil}
 	if v.hasOnlyColumns(row) {
 		return ui.Memo(d, drawRow)
 	}
@@ -222,12 +226,17 @@ func (v *View) row(row int) ui.Node {
 	if slices.ContainsFunc(messages, func(f field) bool { return v.unfolds(f.Problem != "") || f.Text != "" && t.typedLoad == row }) {
 		t.inMessages[row] = true
 	}
-	if t.inMessages[row] || t.opened[row] || len(v.plan.Topics) == 1 {
+	if t.inMessages[row] || t.opened[row] || len(v.plan.Topics) == 1 && d.Series.Series == nil {
 		d.Messages = messages
 	} else {
 		d.Summary = summary(slices.Concat(messages, details))
 	}
 	return ui.Memo(d, drawRow)
+}
+
+// seriesLine returns the line for the text of a field with a series.
+func (v *View) seriesLine(field, text string) ui.SeriesLine {
+	return ui.SeriesLine{Series: view.SeriesOf(text), Field: ui.If(!v.page.IsLocked(view.SeriesKey), field)}
 }
 
 // hasOnlyColumns reports whether none of the other fields of a row can be shown or in use. Most rows of a large plan then
@@ -251,7 +260,7 @@ func drawRow(d rowFields) ui.Node {
 	return ui.El("div.plan-topic", ui.Attrs{"role", "group", "aria-label", name, "data-topic", d.Name},
 		ui.El("div.columns", drawColumns(d),
 			ui.El("div.actions", ui.When(d.HasLog, ui.LogLink(d.Index, d.Name)), ui.IconButton("", "⋯", more, "aria-expanded", ui.Bool(d.Details != nil)))),
-		drawMessages(d.Messages), drawProblems(slices.Concat(d.Columns, d.Messages)),
+		d.Series.Draw(), drawMessages(d.Messages), drawProblems(slices.Concat(d.Columns, d.Messages)),
 		ui.When(d.Details != nil, drawEntries(d.Details[:ofPeak])), d.Day.draw(), ui.When(d.Details != nil, drawEntries(d.Details[ofPeak:])),
 		ui.Text("p.row-note", d.Summary),
 		ui.When(d.Result.Rejection != "", ui.El("p.err", ui.Verdict(view.Error, d.Result.Rejection))),

@@ -146,6 +146,9 @@ func LinkOf(d *cluster.Description) (l Link) {
 // topicOfLink converts a topic. defaults are the description's topic settings for all topics.
 func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) link.FurtherTopic {
 	settings := link.Override(link.Override(nil, cluster.SharedWith(t.Name, defaults)), t.Settings).With("skew", cluster.SkewText(t.Skew))
+	if series := cluster.WholeSeries(t); series != "" { // it keeps its total with any partition count
+		settings = settings.With("produce.series", series)
+	}
 	replicas := t.Replication
 	for _, brokers := range t.Assignment {
 		replicas = max(replicas, len(brokers))

@@ -1,0 +1,21 @@
+package engine
+
+import (
+	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/core"
+)
+
+func init() { handle(view.SeriesPastePanel, (*job).pasteSeries) }
+
+const howToExportSeries = "Export the write throughput of one topic as CSV, with a column of times and a column of rates, such as MB/s. " +
+	"In Grafana, select Inspect, Data and Download CSV."
+
+func (j *job) pasteSeries() view.SeriesPaste {
+	read := j.readPasted()
+	all := read.loaded.Inventory().Series
+	if read.isInvalid || len(all) == 0 {
+		return view.SeriesPaste{Errors: append(read.problems, howToExportSeries)}
+	}
+	entries, isWhole := core.CutWholeTopic(read.Topics[0].Settings.Get(view.SeriesKey))
+	return view.SeriesPaste{Entries: entries, OfPartition: !isWhole, Topic: all[0].Series.Topic, Warnings: read.rows().Warnings}
+}

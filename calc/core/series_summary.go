@@ -1,0 +1,103 @@
+package core
+
+import (
+	"strings"
+
+	"github.com/partsize/partsize/calc/units"
+)
+
+// WholeTopic starts a value of produce.series whose rates are those of all partitions together.
+const WholeTopic = "topic," //text:no
+
+// CutWholeTopic returns a value of produce.series without [WholeTopic], and whether it had that.
+func CutWholeTopic(series string) (entries string, isWhole bool) {
+	entries, isWhole = strings.CutPrefix(strings.TrimSpace(series), WholeTopic)
+	if !isWhole || strings.TrimFunc(entries, betweenRatePoints) == "" {
+		return series, false
+	}
+	return entries, true
+}
+
+// partitionSeries returns the points of a valid series for the average partition.
+func partitionSeries(series string, partitions int64) []ratePoint {
+	points, _ := parseSeries(series)
+	if _, isWhole := CutWholeTopic(series); !isWhole {
+		return points
+	}
+	shares := make([]ratePoint, len(points))
+	for i, p := range points {
+		p.rate = p.rate.Scaled(1, partitions)
+		shares[i] = p
+	}
+	return shares
+}
+
+// SeriesSummary describes the measured part of a value of produce.series.
+type SeriesSummary struct {
+	IsWhole    bool // see [WholeTopic]
+	Period     units.Millis
+	Mean, Peak units.Rate
+	Curve      []int // the highest rate in equal parts of the period, in percent of Peak
+}
+
+// SummarizeSeries returns the summary of a series with a curve of some steps. ok is false if the series is invalid, or has only one rate.
+func SummarizeSeries(series string, steps int) (s SeriesSummary, ok bool) {
+	points, err := parseSeries(series)
+	if err != nil || len(points) < 2 {
+		return s, false
+	}
+	points = measuredPoints(points)
+	_, s.IsWhole = CutWholeTopic(series)
+	s.Period = points[len(points)-1].at
+	s.Mean = meanRate(points, 0, s.Period)
+	for _, p := range points {
+		if p.rate.Above(s.Peak) {
+			s.Peak = p.rate
+		}
+	}
+	s.Curve = make([]int, steps)
+	stepAt := func(at units.Millis) int { return min(int(float64(at)/float64(s.Period)*float64(steps)), steps-1) }
+	for i, p := range points[:len(points)-1] {
+		for step := stepAt(p.at); step <= stepAt(points[i+1].at-1) && !p.rate.Zero(); step++ {
+			s.Curve[step] = max(s.Curve[step], int(100*ratioOf(p.rate, s.Peak)))
+		}
+	}
+	return s, true
+}
+
+// measuredPoints leaves out a last cycle that is only a coarser copy of the one before, as a series from a file has it. The last point
+// marks the end.
+func measuredPoints(points []ratePoint) []ratePoint {
+	last := points[len(points)-1]
+	if last.repeat == 0 || last.repeat > last.at/2 {
+		return points
+	}
+	var w workload
+	w.setSeries(points)
+	start, earlier := last.at-last.repeat, last.at-2*last.repeat
+	measured := w.entriesUntil(start - 1)
+	isCoarser := len(w.series)-measured < measured-max(w.entriesUntil(earlier)-1, 0)
+	const rounding = 0.001
+	if r := ratioOf(meanRate(points, start, last.at), meanRate(points, earlier, start)); !isCoarser || r < 1-rounding || r > 1+rounding {
+		return points
+	}
+	return append(points[:measured:measured], ratePoint{at: start})
+}
+
+// meanRate returns the average of a series between two times before its last point.
+func meanRate(points []ratePoint, from, to units.Millis) (mean units.Rate) {
+	for i, p := range points[:len(points)-1] {
+		if length := min(points[i+1].at, to) - max(p.at, from); length > 0 {
+			mean = mean.Plus(p.rate.Scaled(int64(length), int64(to-from)))
+		}
+	}
+	return mean
+}
+
+// ratioOf returns a/b, or 0 if b is zero.
+func ratioOf(a, b units.Rate) float64 {
+	if b.Zero() {
+		return 0
+	}
+	return float64(a.Amount()) / float64(a.Per()) * float64(b.Per()) / float64(b.Amount())
+}
