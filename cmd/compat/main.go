@@ -4,7 +4,9 @@
 //	api     the programs in testdata, which use every name of docs/go-api.md, build and run
 //	cli     the commands of all releases have the exit codes, JSON and CSV of the last release, and links its answers
 //	blocks  Markdown that "partsize docs" wrote in any release keeps its text, pictures and links
-//	links   the page opens the links of every release, and the plans that a release saved or kept
+//	links   the page's corpus of links has those of every release
+//
+// make compat then runs the page's tests that open those links, and the plans that a release saved or kept.
 //
 // Added output is compatible, and prose is not compared. A figure that was wrong in the last release is
 // listed with its reason in corrections.txt; -draft prints the entries that are missing.
