@@ -1,0 +1,71 @@
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// withoutEndOfLongerRetention refuses a for or a restore that can only be meant to end a longer retention time, and returns the other
+// changes. Only a step ends that, because it deletes records. today is the scenario before the changes.
+func (in *Input) withoutEndOfLongerRetention(today *Scenario, changes []core.Pair) []core.Pair {
+	isEnd := func(p core.Pair) bool {
+		return isDuration(p) && loadsIn(changes) == nil || isRestore(p) && p.Value != Never
+	}
+	i := slices.IndexFunc(changes, isEnd)
+	if i < 0 || today.base != nil || today.plan != nil { // an earlier change may have a load or a cut
+		return changes
+	}
+	raised, old, isLonger := today.onlyLonger(changes)
+	if !isLonger {
+		return changes
+	}
+	after := "TIME"
+	if lasts, problem := ReadDuration(changes[i]); problem == nil {
+		after = lasts.Text()
+	}
+	hint := fmt.Sprintf("use '%ssteps=%s %s=%s', which deletes the older records then", names.TopicPrefix(raised.Key), after, names.WithoutTopic(raised.Key), old.Text())
+	in.unreadable = append(slices.Clip(in.unreadable), invalid(changes[i], "does not end a longer retention", hint))
+	return without(changes, func(p core.Pair) bool { return isEnd(p) || isStart(p) })
+}
+
+// onlyLonger returns a change that raises a retention time, and today's value. isLonger is false if any change may lower a retention limit.
+func (s *Scenario) onlyLonger(changes []core.Pair) (raised core.Pair, old units.Millis, isLonger bool) {
+	for _, p := range changes {
+		r, problem := notation.Read(names.WithoutTopic(p.Key), p.Value)
+		switch r.Key {
+		case "retention.bytes", "local.retention.bytes", "local.retention.ms":
+			return raised, 0, false
+		case "retention.ms":
+		default:
+			continue
+		}
+		value, _ := link.Input(link.Pairs{r.Pair}).KafkaValue(r.Key)
+		n, err := strconv.ParseInt(value, 10, 64)
+		if problem != nil || err != nil {
+			return raised, 0, false
+		}
+		now := units.Millis(n) // negative for an unlimited time
+		d := s.mergeAll(false).Description
+		for i := range d.Topics {
+			t := &d.Topics[i]
+			if topic := names.TopicOf(p.Key); topic != "" && topic != t.Name || cluster.IsCreatedByKafka(t.Name) {
+				continue
+			}
+			switch kept := cluster.LogOf(d, t).RetentionMs; {
+			case now >= 0 && (kept < 0 || now < kept):
+				return raised, 0, false
+			case kept >= 0 && now != kept && kept > old: // the step must not cut any topic below today's time
+				raised, old, isLonger = core.Pair{Key: names.TopicPrefix(p.Key) + r.Key, Value: r.Value}, kept, true
+			}
+		}
+	}
+	return raised, old, isLonger
+}
