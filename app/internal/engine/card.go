@@ -91,7 +91,7 @@ func (j *job) variants() (key string, variants []card.Variant) {
 			changes, options = asOptions(changes, options)
 		}
 		state := link.State{Settings: link.Input(j.Settings), Options: options}
-		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes}}
+		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes, Today: j.Options.Get(view.TodayOption)}}
 	}
 	changes := view.Tried(j.Options)
 	if len(changes) == 0 || j.Item != link.PartLog || j.Options.Get(view.CardSite) == "" {

@@ -178,7 +178,7 @@ func (j *job) factorProblem(row int, key string) string {
 func (j *job) durationProblem(row int, text string) string {
 	switch change := view.ChangeOf(j.Plan); {
 	case change == nil || !change.TriesRate(row):
-		return "Enter a throughput under Try, or clear this field. A shorter retention ends with “Restore after”."
+		return "Enter a throughput under Try, or clear this field. A shorter retention ends with “Restore after”, and a longer one with a scheduled change."
 	case j.Plan.Question == "throughput":
 		return "Clear this field, or select “Does it fit?”. If the load is too high, a fix there has the highest that fits."
 	}
@@ -205,7 +205,7 @@ func (j *job) restoreProblem(text string) string {
 			return view.WithoutKey(text, view.RestoreSetting)
 		}
 	}
-	return "Enter a shorter retention under Try, or clear this field."
+	return "Enter a shorter retention under Try, or clear this field. A longer one ends with a scheduled change."
 }
 
 // fixInWords names one setting of a fix in the words of the form, or returns "".

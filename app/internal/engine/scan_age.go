@@ -30,10 +30,14 @@ func (j *job) oldScan(a *answer.Answer) string {
 	return j.scans.loaded.OldScan(j.now(), a)
 }
 
-// nameStart replaces "Today" in the charts of a plan whose scan is old.
+// nameStart replaces "Today" in the charts of a plan whose scan or figures are old.
 func (j *job) nameStart(plan *answer.Plan) {
-	if plan != nil && j.oldScan(nil) != "" {
+	switch entered := view.DayIn(j.Plan.Cluster.Get(view.DayKey)); {
+	case plan == nil:
+	case j.oldScan(nil) != "":
 		plan.Start = shortDay(j.scannedAt())
+	case j.scannedAt() == 0 && !entered.IsZero() && entered.Before(view.DayIn(j.Options.Get(view.TodayOption))):
+		plan.Start = shortDay(units.Millis(entered.UnixMilli()))
 	}
 }
 

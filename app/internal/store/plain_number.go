@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
@@ -83,11 +82,9 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 func (s *Store) EndTyping() { s.typing = typing{} }
 
 // Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". A size that stands for a
-// growth gets the period of that unit. Any other text stays as it is, except for the date of a load.
+// growth gets the period of that unit. Any other text stays as it is.
 func Completed(key, text, unit string) string {
-	if key == view.StartKey {
-		text = inDays(text, time.Now())
-	}
+	isOfSchedule := key == view.StartKey || key == view.RestoreKey // a large number is a date without hyphens, and no milliseconds
 	key, kind := quantityOf(key)
 	if percentage := strings.TrimSpace(text) + "%"; key == view.FactorKey && view.IsFactor(percentage) { // it has a sign
 		return percentage
@@ -99,7 +96,7 @@ func Completed(key, text, unit string) string {
 	unit = cmp.Or(unit, usualUnits[key])
 	switch kind {
 	case core.KindDuration:
-		if number >= rawTime {
+		if number >= rawTime && !isOfSchedule {
 			return text
 		}
 	case core.KindSize:
@@ -125,17 +122,6 @@ func Completed(key, text, unit string) string {
 		return text
 	}
 	return strings.TrimSuffix(strings.TrimSpace(text), ".") + unit
-}
-
-// inDays returns a date that has not passed as the number of days until then, so that a link keeps its meaning. Any other text stays as it is.
-func inDays(text string, now time.Time) string {
-	date, err := time.Parse(time.DateOnly, strings.TrimSpace(text))
-	year, month, day := now.Date()
-	today := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
-	if err != nil || date.Before(today) {
-		return text
-	}
-	return strconv.Itoa(int(date.Sub(today).Hours()/24)) + "d" //text:no
 }
 
 // withPeriod completes a growth of the disks that is only a size. unit is as in [Completed].

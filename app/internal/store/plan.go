@@ -25,6 +25,9 @@ func (s *Store) PlanRequest() view.Request {
 	if len(r.Files) > 0 && !s.PlanIsOfExample() {
 		r.Options = append(r.Options, presentTime())
 	}
+	if s.Plan.HasDate() || s.Plan.Cluster.Get(view.DayKey) != "" {
+		r.Options = append(r.Options, PresentDay())
+	}
 	return r
 }
 
@@ -89,6 +92,10 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	edit(&plan)
 	updateChoice(&plan, s.Plan)
 	withdrawSteady(&plan, s.Plan)
+	if gesture == "" { // a field is incomplete while the user types
+		dropIdleTimes(&plan, s.Plan)
+	}
+	plan = plan.Dated(*s.Plan, PresentDay().Value)
 	addBlankRows(&plan)
 	if !plan.Equal(*s.Plan) {
 		s.remember(gesture)

@@ -77,7 +77,7 @@ func TestBlackFridayWithACutThatEnds(t *testing.T) {
 	p.wait(`$("#share-link")?.value`)
 	linked := newTab(t).load(p.value("#share-link"))
 	linked.waitValue(field("retention.restore"), "auto")
-	linked.waitValue(field("throughput.in"), "45d")
+	linked.waitValue(field("throughput.in"), date(45))
 }
 
 func TestAFullDiskGetsAFixForTonight(t *testing.T) {

@@ -49,7 +49,9 @@ func (c *Card) request(p *ui.Page) view.Request {
 		}
 		r.Options = r.Options.With(view.CardFields, strings.Join(names, ","))
 	}
-	r.Options = r.Options.With(view.CardEdits, link.Encode(c.sentEdits()))
+	if len(c.edits) > 0 {
+		r.Options = append(r.Options.With(view.CardEdits, link.Encode(c.sentEdits())), store.PresentDay())
+	}
 	return r
 }
 

@@ -77,7 +77,7 @@ func (v *View) valueAbove(row int, key string) string {
 // textProblem returns what is wrong with a text, whatever the other fields have.
 func textProblem(key, text string) string {
 	isRule := key == "partitions" && view.IsCountRule(text) || key == store.PerTopic && view.IsFactor(text)
-	if isRule || key == "disk" || key == peak { // which may be a list and a factor, so the answer validates them
+	if isRule || key == "disk" || key == peak || key == "horizon" { // which may be a list, a factor and a date, so the answer validates them
 		return ""
 	}
 	return store.SettingProblem(key, text)

@@ -22,7 +22,7 @@ func (v *View) overridesOf(row int) view.Pairs {
 		return slices.DeleteFunc(slices.Clone(v.plan.Topics[row].Settings.Without(v.rowKeys(row)...)), view.IsLongSeries)
 	}
 	fields := slices.Concat(v.clusterFields(), v.otherFields())
-	return slices.DeleteFunc(v.plan.Cluster.Without(link.ClusterSteps, view.SteadyKey), func(p view.Pair) bool { return hasField(fields, p.Key) })
+	return slices.DeleteFunc(v.plan.Cluster.Without(link.ClusterSteps, view.SteadyKey, view.DayKey), func(p view.Pair) bool { return hasField(fields, p.Key) })
 }
 
 // overrides returns the field for those settings.

@@ -131,7 +131,7 @@ func (in *Input) withHorizonInDays(settings []core.Pair) []core.Pair {
 			problem = in.checkDate(p)
 		}
 		days := in.Calendar().Until(date)
-		if problem == nil && days == 0 {
+		if problem == nil && days <= 0 {
 			problem = invalid(p, "leaves no time to plan for", "use a later date")
 		}
 		if settings = slices.Clone(settings); problem != nil {
@@ -156,9 +156,9 @@ func (in *Input) checkDate(p core.Pair) *units.FieldError {
 		return invalid(p, "is a date, so the block would have another answer every day", "use a time such as 45d")
 	case c.Origin.IsZero():
 		return invalid(p, "cannot be counted from today", "use a time such as 45d")
-	case date.Before(c.Today) && (!in.isStored() || c.Until(date) < 0):
+	case date.Before(c.Today) && (!in.isStored() && in.DayOfFigures == "" || c.Until(date) < 0):
 		return invalid(p, "has passed", "use a later date, or a time such as 45d")
-	case c.Until(date) < 0:
+	case c.Today.IsZero() && c.Until(date) < 0: // in another time zone, that day may be tomorrow
 		return invalid(p, fmt.Sprintf("is before the day of today's figures, %s", c.DayAfter(0)), "use a later date, or a time such as 45d")
 	}
 	return nil
