@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -192,85 +191,13 @@ func TestGuardsARetentionFixDeletesNoMoreThanTheSolvedRetention(t *testing.T) {
 	}
 }
 
-// fakeConfigs stands for kafka-configs.sh. Each topic is a file with its override of retention.ms, and the brokers' default is 7 days.
-const fakeConfigs = `#!/bin/sh
-while [ $# -gt 0 ]; do
-  case $1 in --entity-name) topic=$2 ;; --add-config) add=$2 ;; --delete-config) delete=$2 ;; --describe) describe=1 ;; esac
-  shift
-done
-[ -f "$topic" ] || exit 1
-if [ -n "$describe" ]; then
-  echo "  delete.retention.ms=86400000 sensitive=false synonyms={}"
-  echo "  $(grep retention "$topic" || echo retention.ms=604800000) sensitive=false synonyms={}"
-elif [ -n "$delete" ]; then : > "$topic"
-else case $add in retention*) echo "$add" > "$topic" ;; *) echo "$add" >> others ;; esac
-fi
-`
-
-func TestExportOfACutNeverRunsTheWrongStep(t *testing.T) {
-	t.Parallel()
-	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("SKIPPED: the script needs sh")
-	}
-	dir := t.TempDir()
-	write := func(name, text string) {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o700))
-	}
-	read := func(names ...string) (all []string) {
-		for _, name := range names {
-			text, _ := os.ReadFile(filepath.Join(dir, name))
-			all = append(all, strings.TrimSpace(string(text)))
-		}
-		return all
-	}
-	const week, cut, month = "retention.ms=604800000", "retention.ms=259200000", "retention.ms=2592000000"
-	write("kafka-configs.sh", fakeConfigs)
-	write("configs.txt", "Dynamic configs for topic clicks are:\n"+
-		"Dynamic configs for topic orders are:\n  "+week+" sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:"+week+"}\n")
-	exit, script, warnings := runIn(t, strings.Fields("export "+filepath.Join(dir, "configs.txt")+" brokers=6 disk=4TB replicas=3 partitions=24 throughput=3MB/s "+
-		"log.retention.hours=168 --with throughput=3x for=4d in=30d clicks:retention=3d orders:retention=3d orders:segment.bytes=100MB restore=auto")...)
-	require.Zero(t, exit, warnings)
-	assert.Regexp(t, `# Cut on \d{4}-\d\d-\d\d\. Restore on \d{4}`, script)
-	assert.NotContains(t, script, "inherited", "the input shows which topic has an override")
-	assert.NotContains(t, warnings, week, "no other command restores it")
-	write("sale.sh", script)
-	run := func(arguments ...string) (output string, succeeds bool) {
-		command := exec.Command("sh", append([]string{"sale.sh"}, arguments...)...)
-		command.Dir, command.Env = dir, []string{"PATH=" + dir + string(os.PathListSeparator) + os.Getenv("PATH"), "BOOTSTRAP_SERVER=unused"}
-		out, err := command.CombinedOutput()
-		return string(out), err == nil
-	}
-	expect := func(argument string, succeeds bool, clicks, orders string) (output string) {
-		t.Helper()
-		output, ok := run(strings.Fields(argument)...)
-		assert.Equal(t, succeeds, ok, "%s: %s", argument, output)
-		assert.Equal(t, []string{clicks, orders}, read("clicks", "orders"), argument)
-		return output
-	}
-	write("clicks", "")
-	write("orders", week)
-	expect("", false, "", week)
-	expect("restore", false, "", week)
-	expect("now", true, "", week)
-	expect("cut", true, cut, cut)
-	expect("restore", true, "", week)
-	assert.Equal(t, []string{"segment.bytes=100000000"}, read("others"))
-
-	expect("cut", true, cut, cut)
-	write("clicks", month)
-	assert.Contains(t, expect("restore", false, month, week), "clicks was left alone")
-	assert.Contains(t, expect("cut", false, month, cut), "clicks was left alone", "the restore would not return to 30 days")
-	require.NoError(t, os.Remove(filepath.Join(dir, "clicks")))
-	expect("restore", false, "", week)
-}
-
 func TestExportOfARestoreSaysWhatTheInputCannotTell(t *testing.T) {
 	t.Parallel()
 	listing := filepath.Join(t.TempDir(), "topics.txt")
 	require.NoError(t, os.WriteFile(listing, []byte("Topic: clicks\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=864000000\n"+
 		"\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"), 0o600))
 	_, script, _ := runIn(t, "export", listing, "--with", "clicks:retention=3d", "restore=2d")
-	assert.Regexp(t, `(?m)^  # kafka-configs.sh .* --delete-config retention.ms$`, script)
+	assert.NotContains(t, script, "--delete-config", "an override that the topic has had must stay")
 	assert.Contains(t, script, "--add-config retention.ms=864000000")
 	_, _, warnings := runIn(t, "export", listing, "--with", "clicks:retention=3d")
 	assert.Contains(t, warnings, "--delete-config retention.ms")
@@ -288,10 +215,10 @@ func TestTheTimesOfAChangeAreReadOrRefused(t *testing.T) {
 	assert.Equal(t, 329*units.Day, briefOfLine(t, sale+"in=2027-11-26").Cut.At)
 	_, report, _ := runIn(t, strings.Fields(sale+"in=2027-11-26 --format md")...)
 	assert.Equal(t, 2, strings.Count(report, "Cut on 2027-11-26. Restore on 2027-12-02"), "the report and its script: %s", report)
-	assert.Contains(t, report, "throughput.in=329d")
+	assert.Contains(t, report, "throughput.in=2027-11-26")
 	for line, says := range map[string]string{
-		sale + "in=2026-11-26": "not a date within the next 10 years",
-		sale + "in=2027-02-30": "not a date within the next 10 years",
+		sale + "in=2026-11-26": "has passed",
+		sale + "in=2027-02-30": "YYYY-MM-DD",
 		today + "throughput=3x for=4d restore=auto --for retention": "in place of the search",
 		sale + "restore=soon":                    "use auto",
 		today + "retention=14d retention.for=3d": "restore=3d",

@@ -64,7 +64,7 @@ func (j *job) exportPlan() view.Export {
 // onlyTool returns the tool that all commands of a script run, or "".
 func onlyTool(script string) (tool string) {
 	for line := range strings.Lines(script) {
-		command, _, _ := strings.Cut(line, " ")
+		command, _, _ := strings.Cut(strings.TrimSpace(line), " ")
 		if !strings.HasSuffix(command, ".sh") {
 			continue
 		}
