@@ -9,11 +9,13 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -172,6 +174,9 @@ func (b *builder) caption() {
 		b.Inputs = strings.Join(inputs, ", ") + "."
 	}
 	var sentences []string
+	if day := calendar.Parse(b.options.Get(planfile.DayKey)); !day.IsZero() {
+		sentences = append(sentences, fmt.Sprintf("Times count from %s.", calendar.Text(day)))
+	}
 	if b.inferred {
 		sentences = append(sentences, "The throughput is inferred from today's size.")
 	}

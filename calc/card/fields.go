@@ -143,19 +143,6 @@ func (b *builder) edited(state link.State, edits link.Pairs) (link.State, error)
 	return b.withValues(state, entered...)
 }
 
-// withoutCut returns the card of a reader who has removed the author's cut, so that its end has nothing to restore. It is nil for other edits.
-func withoutCut(source Source, varied bool) *builder {
-	setsEnd := func(edit core.Pair) bool { return fields.Named(edit.Key).Key == planfile.RestoreKey }
-	if source.State.Options.Get(planfile.RestoreKey) == "" || len(source.Changes) == 0 || slices.ContainsFunc(source.Changes, setsEnd) {
-		return nil
-	}
-	source.State = source.State.With(planfile.RestoreKey, "")
-	if b, err := collect(source, varied); err == nil && len(b.answer.Brief().Shortened) == 0 {
-		return b
-	}
-	return nil
-}
-
 // withValues returns a link with the values of some fields.
 func (b *builder) withValues(state link.State, entered ...fields.Field) (link.State, error) {
 	if b.showsAllTopics() {
@@ -164,7 +151,7 @@ func (b *builder) withValues(state link.State, entered ...fields.Field) (link.St
 		for _, f := range entered {
 			plan = fields.Enter(plan, f)
 		}
-		if b.today != "" {
+		if b.today != "" && !before.HasDateBefore(b.today) { // a reader of a past sale may have no field for its date
 			plan = plan.Dated(before, b.today)
 		}
 		return fields.LinkOf(plan), nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/regexp"
 )
 
 // This file finds the texts that have two readings.
@@ -140,8 +141,13 @@ func (p *parser) judgeRatio() *Error {
 	return nil
 }
 
+var monthAndDay = regexp.MustCompile(`^\d\d?-\d\d?$`)
+
 // rangeError offers both ends of a range such as 15–30 MB/s, whose second number is next.
 func (p *parser) rangeError() *Error {
+	if monthAndDay.MatchString(p.rest) {
+		return &Error{Problem: "is a date", Hint: "enter a number with its unit"}
+	}
 	e := &Error{Problem: "is a range", Hint: "enter one value"}
 	high, err := Parse(p.rest, p.Context)
 	if err != nil {

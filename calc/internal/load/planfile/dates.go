@@ -3,6 +3,7 @@ package planfile
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -15,9 +16,20 @@ import (
 const DayKey = "today.date"
 
 // HasDate reports whether a time of the plan is a date.
-func (d Document) HasDate() bool {
-	isDate := func(key string) bool { return !calendar.Parse(d.Cluster.Get(key)).IsZero() }
-	return slices.ContainsFunc([]string{StartKey, RestoreKey, "horizon"}, isDate)
+func (d Document) HasDate() bool { return d.dates() != nil }
+
+// HasDateBefore reports whether one of those dates precedes a day.
+func (d Document) HasDateBefore(day string) bool {
+	return slices.ContainsFunc(d.dates(), calendar.Parse(day).After)
+}
+
+func (d Document) dates() (all []time.Time) {
+	for _, p := range d.Cluster.Only(StartKey, RestoreKey, "horizon") {
+		if date := calendar.Parse(p.Value); !date.IsZero() {
+			all = append(all, date)
+		}
+	}
+	return all
 }
 
 // Dated returns an edited plan with the right [DayKey]. The first date sets it to today, and so do new figures. It stays when the dates are
