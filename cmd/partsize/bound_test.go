@@ -25,6 +25,8 @@ type hiddenCluster struct {
 	sizeLimit       float64 // what retention.bytes allows on a disk, or 0
 	growth          float64 // of other files in a year
 	racks, survives bool
+	// spread, if not 0, divides the rest into two topics that keep this much more and less. The typed throughput is then the true total.
+	spread float64
 
 	factor, lasts  float64 // of the throughput; lasts is 0 if it stays
 	keeps, restore float64 // the new retention, and when it ends, or 0
@@ -43,6 +45,9 @@ func drawHiddenCluster(r *rand.Rand) hiddenCluster {
 	if c.lasts > 0 && c.keeps < 7 && r.IntN(3) > 0 {
 		c.restore = c.lasts + c.keeps
 	}
+	if !c.knowsThroughput && r.IntN(2) == 0 {
+		c.spread = oneOfThese(r, 3.0, 6)
+	}
 	return c
 }
 
@@ -56,6 +61,7 @@ func (c hiddenCluster) String() string {
 	add(c.growth == 0, "today=steady-state")
 	add(c.growth > 0, "disk.growth=%.0fMB/day", c.growth*20_000/365)
 	add(c.knowsThroughput, "throughput=%.0fGB/day", c.used*c.main*20*float64(c.brokers)/3/7)
+	add(c.spread > 0, "throughput=%.0fGB/day", c.used*20*float64(c.brokers)/3/7)
 	add(c.sizeLimit > 0, "partitions=%d retention.bytes=%.0fGB", 4*c.brokers, c.sizeLimit*20/12)
 	add(c.racks, "racks=3")
 	add(c.survives, "survive=broker")
@@ -96,9 +102,10 @@ func (c hiddenCluster) level(main float64) (most float64) {
 		if c.sizeLimit > 0 {
 			typed = min(typed, c.sizeLimit)
 		}
-		most = max(most, typed+(1-main)*written(day-7, day)+c.growth*day/365)
+		all := typed + (1-main)*(written(day-7-c.spread, day)+written(day-7+c.spread, day))/2
+		most = max(most, all+c.growth*day/365)
 		if day == 19.75 {
-			most = max(most, typed+(1-main)*written(day-7, day)+c.growth)
+			most = max(most, all+c.growth)
 		}
 	}
 	return c.afterLoss(most)
@@ -122,6 +129,9 @@ func TestNoAllClearIfHiddenDataPassesTheLimit(t *testing.T) {
 		func(c hiddenCluster) bool { return c.sizeLimit > 0 && c.keeps == 7 },
 		func(c hiddenCluster) bool { return c.restore > 0 },
 		func(c hiddenCluster) bool { return c.knowsThroughput && c.factor > 1 },
+		func(c hiddenCluster) bool { return c.spread > 0 && c.restore == 0 },
+		func(c hiddenCluster) bool { return c.spread > 0 && c.restore > 0 },
+		func(c hiddenCluster) bool { return c.spread > 0 && c.sizeLimit > 0 && c.keeps == 7 },
 	}
 	for seed := range testsize.Pick(1, 4) * len(features) {
 		c := drawHiddenWhere(uint64(seed), func(c hiddenCluster) bool {
@@ -158,14 +168,22 @@ const steadyCluster = "compare brokers=6 disk=2TB replicas=3 retention=7d today=
 func TestWhatABoundDoubts(t *testing.T) {
 	t.Parallel()
 	const (
+		unrelated  = "file.delete.delay.ms=30000 index.interval.bytes=8192 max.message.bytes=2MiB min.insync.replicas=2 message.timestamp.type=LogAppendTime"
 		limited    = steadyCluster + "partitions=24 "
 		autoscaled = steadyCluster + "--service msk disk.max=10TB disk.used=55% --with retention=1d "
 		four       = "compare brokers=4 disk=2TB replicas=3 retention=7d today=steady-state "
 		growing    = "compare brokers=6 disk=4TB disk.used=40% retention=7d replicas=3 "
 	)
 	for _, c := range []struct{ line, status, says, neverSays string }{
-		{steadyCluster + "disk.used=60% throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `Otherwise, the fullest disk needs 10[2-4] %`, ""},
-		{steadyCluster + "disk.used=60% throughput=3.95MB/s partitions=48 --with retention=3d throughput=2x", "ok", "fits at 5", "Otherwise"},
+		{steadyCluster + "disk.used=60% throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `at least (59|60) % of the used space has this retention`, ""},
+		{steadyCluster + "disk.used=60% throughput=3.95MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `at least (59|60) %.* name the large topics`, "today's, before"},
+		{steadyCluster + "disk.used=60% a:throughput=3.95MB/s a:partitions=48 --with retention=3d a:throughput=2x", "ok", "fits at 5", "Otherwise"},
+		{steadyCluster + "disk.used=60% --with retention=3d throughput=2x " + unrelated, "unknown", `at least (59|60) %`, "cannot calculate"},
+		{steadyCluster + "disk.used=30% --with retention=3d throughput=2x " + unrelated, "ok", "", "Otherwise"},
+		{steadyCluster + "disk.used=30% --with retention=3d throughput=2x segment.jitter.ms=1min segment.index.bytes=5MiB " + unrelated, "unknown", "cannot calculate", ""},
+		{limited + "disk.used=50% throughput=3.3MB/s --with throughput=3x for=4d in=0 retention.bytes=115GB", "unknown", "follows this change", ""},
+		{limited + "disk.used=30% throughput=2MB/s --with throughput=3x for=4d in=0 retention.bytes=69GB", "ok", "", "Otherwise"},
+		{steadyCluster + "disk.used=50% --with remote.storage.enable=true retention=10d local.retention.ms=8d", "ok", "", "cannot calculate"},
 		{steadyCluster + "topic.size=7TB throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `needs (9[89]|10[01]) %`, ""},
 		{steadyCluster + "disk.used=60% --with compression.ratio=3:1 retention=12d", "unknown", "follows this change", ""},
 		{limited + "disk.used=60% retention.bytes=120GB --with throughput=2x", "unknown", `has this size limit.* needs 12[01] %`, ""},
@@ -187,7 +205,7 @@ func TestWhatABoundDoubts(t *testing.T) {
 		{steadyCluster + "disk.used=60% --with disk=3TB", "ok", "", "can move"},
 		{growing + "produce.growth=1%/month --with disk=6TB", "unknown", "if no topic is still filling up", "stopped growing"},
 		{growing + "--with disk=6TB", "unknown", "if today's usage has stopped growing", "filling up"},
-		{"compare brokers=5 disk=4TB disk.used=84%,61%,73%,48%,66% throughput=3MB/s replicas=3 retention=10d --with retention=6d", "ok", `frees about 3.1\d TB`, ""},
+		{"compare brokers=5 disk=4TB disk.used=84%,61%,73%,48%,66% throughput=3MB/s replicas=3 retention=10d --with retention=6d", "unknown", `has this retention.* frees about 3.1\d TB`, ""},
 		{"size brokers=3 disk=1TB disk.used=97%", "tight", "disk.growth=RATE", ""},
 	} {
 		screen := wordsOfScreen(t, c.line)
@@ -248,4 +266,44 @@ func TestAFixKeepsItsConditionIfTodaysRecordsCauseThePeak(t *testing.T) {
 	assert.Contains(t, full, "retention.ms=")
 	assert.Contains(t, full, "if all used space follows this change")
 	assert.NotContains(t, wordsOfScreen(t, change+"disk=4TB"), "if all used space")
+}
+
+func TestAConditionThatCannotChangeTheVerdictBelongsToTheFixes(t *testing.T) {
+	t.Parallel()
+	const ofRetention = "if all used space has this retention"
+	for _, c := range []struct {
+		change, status, condition string
+		isOfFixes                 bool
+	}{
+		{"throughput=3x for=4d in=0", "fails", "if today's throughput is at most", true},
+		{"throughput=4x retention=4d", "fails", ofRetention, true},
+		{"throughput=1.6x retention=6d", "tight", ofRetention, true}, // 96 % without the cut
+		{"throughput=2.4x retention=4d", "tight", ofRetention, false},
+	} {
+		line := steadyCluster + "disk.used=60% --with " + c.change
+		b, screen := briefOfLine(t, line), wordsOfScreen(t, line)
+		assert.Equal(t, c.status, b.Status, line)
+		assert.Equal(t, !c.isOfFixes, strings.Contains(screen, "The figures apply "+c.condition), screen)
+		assert.Equal(t, c.isOfFixes, strings.Contains(screen, "Each fix holds "+c.condition), screen)
+		assert.Equal(t, 1, strings.Count(screen, c.condition), screen)
+		assert.NotEmpty(t, b.Fixes, line)
+		for _, fix := range b.Fixes {
+			assert.Equal(t, c.isOfFixes, anyCondition.MatchString(fix.Effect), "%s: %s", line, fix.Effect)
+		}
+	}
+}
+
+func TestASizeLimitDependsOnThePartitionsHoweverItIsScheduled(t *testing.T) {
+	t.Parallel()
+	const sale = "disk.used=55% throughput=3.64MB/s --with throughput=3x for=4d in=0 "
+	for _, limit := range []string{"retention.bytes=50GB", "retention.bytes=50GB restore=auto", "steps=1h retention.bytes=50GB"} {
+		for today, isOpen := range map[string]bool{"": true, "partitions=24 ": false} {
+			settings := []string{limit}
+			if !strings.HasPrefix(limit, "steps") {
+				settings = strings.Fields(limit)
+			}
+			_, screen, _ := runIn(t, append(strings.Fields(steadyCluster+today+sale), settings...)...)
+			assert.Equal(t, isOpen, strings.Contains(screen, "partitions=N"), screen)
+		}
+	}
 }

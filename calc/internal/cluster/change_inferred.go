@@ -38,22 +38,23 @@ func (c topicBound) inferred(all []oneCopy, within usage.Extent) (none Inferred)
 	if _, standsIn := c.d.rise.standIn(c.t.Name); standsIn || !c.today.infersThroughput(c.was) || len(c.parts) == 0 || !limit.Expires(log) || !isRate && !isLoad {
 		return none // a lasting multiple is exact for any throughput
 	}
-	copies, usual := int64(max(c.was.Replication, c.t.Replication)), all[1].Extent
-	for i := 3; i < len(all); i += 2 {
-		usual = usual.AtLeast(all[i].Extent)
+	copies, raised, usual := c.mostCopies(), all[0], all[1]
+	for i := 2; i < len(all); i += 2 {
+		raised, usual = raised.atLeast(all[i]), usual.atLeast(all[i+1])
 	}
+	stored := usual.Times(copies, 1)
+	today, _ := LogOf(c.today, c.was).LocalRetention()
 	kept, _ := log.LocalRetention()
-	kept, usual = max(kept, 1), usual.Times(copies, 1)
+	kept = max(kept, today, 1)
 	found := Inferred{Rate: c.was.size.Rate, IsRate: !isLoad}
 	if isLoad { // all data may keep no longer than the load lasts, and then follows its factor in full
 		lasts := load.To - load.From
-		today, _ := LogOf(c.today, c.was).LocalRetention()
 		found.Worst = measured.PerDay(intmath.MulDiv(int64(found.Rate), int64(max(today, lasts)), int64(lasts)))
-		within = within.AtLeast(usual.Plus(linear{keeps: lasts, load: load}.raisedPart(usual).Times(c.t.factor.Num-c.t.factor.Den, c.t.factor.Den)))
+		within = within.AtLeast(stored.Plus(linear{keeps: lasts, load: load}.raisedPart(stored).Times(c.t.factor.Num-c.t.factor.Den, c.t.factor.Den)))
 	} else { // the rate may replace none of today's
 		window := linear{keeps: kept, load: load}
-		within = within.AtLeast(all[0].Times(copies, 1).Plus(window.raisedPart(usual)))
-		found.Written = bytesTimes(max(all[0].peak-all[1].peak, 0), copies) + window.raisedPart(usual).Within(0, units.Never)
+		within = within.AtLeast(raised.Times(copies, 1).Plus(window.raisedPart(stored)))
+		found.Written = bytesTimes(max(raised.peak-usual.peak, 0), copies) + window.raisedPart(stored).Within(0, units.Never)
 		found.IsAll = !load.Ends() || load.To-load.From >= kept
 	}
 	found.Extents = map[string]usage.Extent{c.t.Name: within}

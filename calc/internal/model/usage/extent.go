@@ -46,6 +46,18 @@ func (x Extent) AtLeast(y Extent) Extent {
 	return Extent{func(from, to units.Millis) units.Bytes { return max(x.Within(from, to), y.Within(from, to)) }, max(x.Until, y.Until)}
 }
 
+// Exceeds reports whether the extent is above another by more than a margin at some time.
+func (x Extent) Exceeds(y Extent, margin units.Bytes) bool {
+	const intervals = 128
+	until := max(x.Until, y.Until)
+	for from, span := units.Millis(0), until/intervals+1; from <= until; from += span {
+		if x.Within(from, from+span)-y.Within(from, from+span) > margin {
+			return true
+		}
+	}
+	return false
+}
+
 // Flat returns an extent that never changes.
 func Flat(size units.Bytes) Extent {
 	return Extent{Within: func(_, _ units.Millis) units.Bytes { return size }}

@@ -12,13 +12,13 @@ import (
 // This file has the part of a bound that is about today's throughput, and about the mix of retentions that it shows.
 
 // inferred is the doubt that today's throughput differs from the inferred one. Data that has the retention of a cut also has that throughput,
-// so the doubt of such a cut includes this one.
+// and a new rate replaces the throughput of all data that follows the change. So the doubt of a decrease may include this one.
 func (b bounded) inferred(follows *doubt) doubt {
 	if b.Inferred.Extents == nil {
 		return doubt{}
 	}
 	d := b.judge(b.Inferred.Extents, b.disk.WithShortRetention())
-	if share, _ := follows.clause.(brief.Follows); share.OfRetention && follows.more > 0 {
+	if share, _ := follows.clause.(brief.Follows); (share.OfRetention || b.Inferred.IsRate) && follows.more > 0 {
 		follows.more, follows.disk = max(follows.more, d.more), d.disk
 		return doubt{}
 	}
@@ -27,7 +27,7 @@ func (b bounded) inferred(follows *doubt) doubt {
 	}
 	d.more, d.clause, d.gap = max(d.more-follows.more, 0), clause, b.throughputGap()
 	if clause.BesideTopics { // a throughput without a name is refused beside them
-		d.gap = contentsGap()
+		d.gap = topicsGap()
 	}
 	return d
 }

@@ -37,8 +37,8 @@ func (b bounded) ifAlwaysSettled(includes func(usage.Topic) bool) units.Bytes {
 	}
 	with, err := b.e.Worst(usage.LogDir, b.worst.Failure)
 	without, otherErr := usage.Evaluate(&w, b.e.Placement).Worst(usage.LogDir, b.worst.Failure)
-	if err != nil || otherErr != nil {
-		return 0
+	if err != nil || otherErr != nil { // as in [bounded.judge]
+		return b.worst.Size
 	}
 	return without.Peak - min(with.Peak, b.worst.Peak)
 }
@@ -70,8 +70,9 @@ func (asUneven) Phrase(w brief.Words) brief.Phrase {
 // ofListedDisks returns the doubts about where the data of a list is.
 func (b bounded) ofListedDisks() []doubt {
 	u, settled, scan := b.e.Used, b.e.Workload.Settled(), gap.Run("partsize scan")
-	avoided, unexplained := b.Avoided() // what the explained data lacks, if compared with the unexplained
-	var stored, capped units.Bytes      // capped is the part of avoided that the figures keep off the fullest disk
+	unexplained := max(b.Most-b.Counted, 0) // what the figures lack of the bound
+	// avoided is what the named topics lack, if compared with the unexplained space. capped is its part that the figures keep off the fullest disk.
+	var stored, avoided, capped units.Bytes
 	avoid := func(data units.Bytes, replicas int) {
 		if avoided = intmath.Add(avoided, data); u.Rest.Name != "" { // beside a rest, no disk has more than one copy
 			capped += max(b.counted(data)-max(data/units.Bytes(max(replicas, 1)), b.even(data)), 0)
@@ -95,7 +96,7 @@ func (b bounded) ofListedDisks() []doubt {
 	// The fullest disk has an even share of the explained data, unless its excess leaves no room for that.
 	excess, total := u.Excess(), u.Total()-u.Overstated
 	rest := intmath.Mul(int64(u.Rest.OneCopy), int64(u.Rest.Replication))
-	explained := int64(total) - rest + intmath.MulDiv(rest, b.Explained.Num, max(b.Explained.Den, 1))
+	explained := int64(total) - rest
 	possible, least := intmath.Mul(int64(slices.Max(u.ByLevel(total))-excess), int64(len(u.Levels))), b.even(avoided)
 	uneven := doubt{clause: asUneven{}, gap: ListedGap("the topics on the fullest disk", "", scan)}
 	moves := b.e.EvensOut() || b.e.Balanced
