@@ -15,18 +15,12 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // The level by hand is today's, plus the growth so far, plus the extra records. It is highest when the first of those expire.
 func TestALoadBesideAGrowthIsOneCalculation(t *testing.T) {
 	t.Parallel()
-	fullAfter := regexp.MustCompile(`full after (\d+)\sd$`)
-	days := func(row answer.Bar) int {
-		found := fullAfter.FindStringSubmatch(row.Note)
-		require.NotNil(t, found, row.Note)
-		n, _ := strconv.Atoi(found[1])
-		return n
-	}
 	for seed := range uint64(6) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		const disk = 4e12
@@ -38,11 +32,11 @@ func TestALoadBesideAGrowthIsOneCalculation(t *testing.T) {
 		sale := fmt.Sprintf("throughput=%.3fx for=%gd", factor, lasts)
 		b, asked := changed(t, today, sale), today+" --with "+sale
 
-		require.Len(t, b.Rows, 2, asked)
+		require.Len(t, b.Rows, 3, asked)
 		assert.InDelta(t, peak, 100*float64(b.Rows[1].Peak)/disk, 1.5, asked)
 		assert.Equal(t, b.Rows[1].Peak, b.Transition.Highest, asked)
 		if peak < 100 {
-			assert.InDelta(t, days(b.Rows[0]), days(b.Rows[1]), 1, "the records of the load have expired by then: %s", asked)
+			assert.InDelta(t, (100-used)/growth, float64(b.Full.At/units.Day), 1.5, "the records of the load have expired by then: %s", asked)
 		}
 		var keys []string
 		for _, fix := range b.Fixes {
@@ -51,7 +45,7 @@ func TestALoadBesideAGrowthIsOneCalculation(t *testing.T) {
 				keys = append(keys, strings.Split(fix.Settings[0], "=")[0])
 				fixed := changed(t, today, sale+" "+strings.Join(fix.Settings, " "))
 				assert.InDelta(t, 78, 100*float64(fixed.Rows[1].Peak)/float64(fixed.Rows[1].Size), 2.01, "%s %v", asked, fix.Settings)
-				assert.Regexp(t, fullAfter, fixed.Rows[1].Note, "the date of the growth stays: %s %v", asked, fix.Settings)
+				assert.Regexp(t, `Apart from the load, .*full after \d+\sdays`, fixed.Reading, "the date of the growth stays: %s %v", asked, fix.Settings)
 			}
 		}
 		assert.ElementsMatch(t, [][]string{nil, {"for", "throughput", "retention.ms"}, {"for", "throughput", "retention.ms", "disk"}}[seed%3], keys, asked)
@@ -133,9 +127,10 @@ func TestAHorizonNeverKeepsTheRecordsOfALoad(t *testing.T) {
 func TestALoadIsNotBlamedForTheGrowth(t *testing.T) {
 	t.Parallel()
 	const today = "brokers=6 disk=4TB replicas=3 disk.used=58% retention=7d disk.growth="
-	for change, isSaid := range map[[2]string]bool{{"12GB/day", "1.2x"}: true, {"12GB/day", "3x"}: false, {"1GB/day", "1.2x"}: false} {
+	for change, isSaid := range map[[2]string]bool{{"12GB/day", "1.2x"}: true, {"12GB/day", "3x"}: true, {"1GB/day", "1.2x"}: false} {
 		b := changed(t, today+change[0], "for=2d throughput="+change[1])
-		assert.Equal(t, isSaid, strings.Contains(b.Cause+strings.Join(b.Findings, " "), "the growth adds the rest"), change)
+		assert.Equal(t, isSaid, strings.Contains(oneLine(b.Reading), "Apart from the load, a disk is above the 80 % limit after 73 days"), change)
+		assert.Contains(t, b.Headline, "The load ", change)
 	}
 }
 

@@ -94,7 +94,7 @@ func TestGuardsALoadWithoutADayIsNotClearedByToday(t *testing.T) {
 		{"disk.growth=1GB/day", "throughput=2x for=2d", "unknown", "if it comes after the growth"},
 		{"growth=2%/month", "throughput=3x for=2d", "tight", "the load would reach 114 %"},
 		{"growth=2%/month", "throughput=2x for=2d in=0", "ok", "70 %"},
-		{"growth=2%/month", "throughput=1.3x for=2d", "ok", "64 %"},
+		{"growth=2%/month", "throughput=1.3x for=2d", "ok", "56 %"},
 		{"disk.growth=1GB/day", "history:throughput=8MB/s history:retention=3d for=1d", "ok", "fits"},
 		{"", "throughput=2x for=2d", "ok", "70 %"},
 	} {

@@ -20,6 +20,7 @@ type Outlook struct {
 	Size           units.Bytes  // 0 if unknown
 	IsChange       bool
 	IsUndated      bool // the axis has no ticks
+	StartsLate     bool // the axis starts shortly before LoadAt, and its times count from that
 	Marks          []Mark
 	Summary        string
 	// Read, unless it is nil, words the levels at a time for the readout under the pointer. without is negative if there is none.
@@ -160,6 +161,9 @@ func (p *outlookPlot) curveOf(series []units.Bytes, kinds ...MarkKind) curve {
 		return nil
 	}
 	points := curve{p.pointOf(0, p.Start)}
+	if p.StartsLate { // the two curves may have parted by then
+		points[0] = p.pointOf(0, series[0])
+	}
 	for i, b := range p.shown(series) {
 		points = append(points, p.pointOf(p.Span*units.Millis(i+1), b))
 	}
@@ -193,23 +197,24 @@ func (p *outlookPlot) drawCurves() {
 	height := p.lanes.Bottom - p.lanes.Top
 	scale := point{10000 / field, 10 * height / field}
 	area := func(c curve) string { return c.scaled(scale).data() + "V" + markup(height*10) + "H0Z" }
-	line := func(c, whole curve, isHidden func(point) bool) (data string) {
-		for _, part := range c.without(func(at point) bool { return whole.at(at.x) < -1 || isHidden(at) }) {
+	line := func(c, whole curve) (data string) {
+		for _, part := range c.without(func(at point) bool { return whole.at(at.x) < -1 }) {
 			data += part.scaled(scale).data()
 		}
 		return data
 	}
-	never := func(point) bool { return false }
 	if !p.IsChange {
-		p.paths(p.lanes.Top, height, path{"a-today", area(usage)}, path{"l-now", line(usage, p.usage, never)})
+		p.paths(p.lanes.Top, height, path{"a-today", area(usage)}, path{"l-now", line(usage, p.usage)})
 	} else {
-		isUnchanged := func(at point) bool { return p.rejoins() && math.Abs(at.y-without.at(at.x)) < 3 }
 		p.paths(p.lanes.Top, height, path{"a-added", area(usage)}, path{"a-today", area(usage.lowerOf(without))},
-			path{"l-now", line(without, p.without, never)}, path{"l-changed", line(usage, p.usage, isUnchanged)})
+			path{"l-now", line(without, p.without)}, path{"l-changed", line(usage, p.usage)})
 	}
 	var ticks []report.Tick
 	if !p.IsUndated {
-		ticks = monthTicks(p.End)[1:]
+		ticks = monthTicks(p.End - p.origin())[1:]
+	}
+	for i, before := 0, float64(p.origin())/float64(p.End); i < len(ticks); i++ {
+		ticks[i].At = 100*before + ticks[i].At*(1-before)
 	}
 	p.ticks(ticks)
 	for i, c := range []curve{p.usage, p.without} {
@@ -218,6 +223,14 @@ func (p *outlookPlot) drawCurves() {
 			p.arrow(p.place(point{x, 0}), p.inkOf(UsageName+MarkKind(i)))
 		}
 	}
+}
+
+// origin returns the moment from which the times of the axis count.
+func (p *outlookPlot) origin() units.Millis {
+	if p.StartsLate {
+		return p.LoadAt
+	}
+	return 0
 }
 
 // rejoins reports whether a change has only a peak, such as a load that ends.

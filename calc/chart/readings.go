@@ -35,7 +35,7 @@ func (p *outlookPlot) readings() string {
 		}
 	}
 	times := slices.Collect(maps.Keys(levels))
-	for at := units.Millis(0); at <= p.End; at += step {
+	for at := p.origin() % step; at <= p.End; at += step {
 		times = append(times, at)
 	}
 	slices.Sort(times)
@@ -51,7 +51,7 @@ func (p *outlookPlot) readings() string {
 		without, withoutY := read(p.without)
 		r := reading{X: math.Round(1000*x/field) / 10, Y: y, WithoutY: withoutY, Time: p.readingTime(at, step)}
 		if level, isPeak := levels[at]; isPeak && used >= 0 {
-			used, r.Time = level, p.readingTime(format.Nearest(at), 0)
+			used, r.Time = level, p.readingTime(p.origin()+format.Nearest(at-p.origin()), 0)
 		}
 		if r.Level, r.Without = p.Read(at, used, without); used >= 0 && r.Level != "" {
 			all = append(all, r)
@@ -77,6 +77,12 @@ func readingStep(end units.Millis) units.Millis {
 
 func (p *outlookPlot) readingTime(at, step units.Millis) string {
 	switch {
+	case p.StartsLate && at < p.LoadAt:
+		return "Before the load"
+	case p.StartsLate && at == p.LoadAt:
+		return "Load starts"
+	case p.StartsLate && !p.IsUndated:
+		return fmt.Sprintf("%s after the start", format.Duration(at-p.LoadAt))
 	case at == 0:
 		return cmp.Or(p.StartName, "Today")
 	case p.IsUndated:

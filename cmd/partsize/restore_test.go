@@ -134,7 +134,7 @@ func TestTheOutcomesOfARestore(t *testing.T) {
 	const today = "compare brokers=6 disk=2TB replicas=3 retention=7d today=steady-state "
 	for _, c := range []struct{ line, says string }{
 		{today + "disk.used=45% --with throughput=1.5x for=2d retention=3d restore=auto", "do not need this cut"},
-		{today + "disk.used=93% --with retention=5d restore=auto", `never fits again: a disk would need 93 %.* Fix disk=`},
+		{today + "disk.used=93% --with retention=5d restore=auto", `If restored \S+ 93 %.*never fits again.* Fix disk=`},
 		{today + "disk.used=90% --with retention=3d restore=auto replicas=2", "once the reassignment has ended"},
 		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=9d", "Restore 9 days after the cut, and no earlier than 2 days after the load"},
 		{today + "disk.used=55% --with throughput=3x for=4d retention=3d restore=4d", `\(6 days after the cut\)\. A restore after 4 days is too early`},

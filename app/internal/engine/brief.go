@@ -70,7 +70,7 @@ func noAnswer(invalid *answer.Invalid) view.Brief {
 
 // gauges draws the first bars that have a disk, all on one scale.
 func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
-	const most = 4
+	const most = 5 // the stages of a sale
 	bars = slices.DeleteFunc(slices.Clone(bars), func(b answer.Bar) bool { return b.Size == 0 })
 	bars = bars[:min(len(bars), most)]
 	var scale units.Bytes

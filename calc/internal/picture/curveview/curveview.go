@@ -23,6 +23,7 @@ type outlook struct {
 	units   format.Units
 	limit   units.Bytes // 0 for none
 	summary []string
+	from    units.Millis // the start of the axis
 }
 
 // Of returns the fullest disk of a case over time. The case is one of the plan of an answer.
@@ -45,6 +46,9 @@ func Of(a *answer.Answer, plan *answer.Plan, c answer.PlanCase) chart.Outlook {
 		Usage: o.Changed, Start: o.onAxis(o.Today.Used)[0], Span: o.Course.Span, End: o.end(), LoadAt: o.Course.LoadAt, Size: o.size(),
 		StartName: cmp.Or(plan.Start, "Today"), IsChange: !o.ChangesNothing, IsUndated: o.Undated, Read: o.read,
 	}
+	if o.Stages != nil {
+		o.from, o.End = o.aroundEvent()
+	}
 	if o.IsChange {
 		o.Without = o.onAxis(o.Unchanged...)
 	}
@@ -57,6 +61,9 @@ func Of(a *answer.Answer, plan *answer.Plan, c answer.PlanCase) chart.Outlook {
 		o.markCourse()
 	}
 	o.markLines()
+	if o.from > 0 {
+		o.startAt(o.from)
+	}
 	o.Summary = strings.Join(o.summary, ". ") + "."
 	return o.Outlook
 }
@@ -114,7 +121,7 @@ func (o *outlook) todayText() string {
 
 // isTimeless reports whether the usage has its last level at once.
 func (o *outlook) isTimeless() bool {
-	return o.SettlesAt == 0 && !o.Rises && (o.FullAt == 0 || o.FullAt == units.Never)
+	return o.Stages == nil && o.SettlesAt == 0 && !o.Rises && (o.FullAt == 0 || o.FullAt == units.Never)
 }
 
 // end returns the end of the time axis: soon after a disk is full, or else after the usage has settled.
@@ -141,9 +148,7 @@ func (o *outlook) end() units.Millis {
 }
 
 func (o *outlook) peakAt() units.Millis {
-	if o.LoadPeak > 0 {
-		return o.LoadPeakAt
-	} else if o.Overshoots {
+	if o.Overshoots {
 		return o.PeakAt
 	}
 	return 0

@@ -27,7 +27,7 @@ func (o *outlook) markLines() {
 		return
 	}
 	names := o.ceilingNames()
-	if o.FullLater != "" {
+	if o.FullLater != "" && o.Stages == nil { // the axis of an event does not lead there
 		o.say(o.fullLater())
 		if !o.datesChangedCurve() {
 			names = slices.Insert(names, 0, fmt.Sprintf("%s, after %s", names[0], format.SpellOut(o.FullLater)))
@@ -60,7 +60,7 @@ func (o *outlook) fullLater() string {
 // datesChangedCurve reports whether a date beyond the axis is only that of the change, so that it stands with the name of its curve. After a
 // peak on the same disks, the curves may be one again.
 func (o *outlook) datesChangedCurve() bool {
-	return o.FullLater != "" && o.IsChange && !o.isTimeless() && (o.isResized() || o.peakAt() == 0)
+	return o.FullLater != "" && o.IsChange && o.Stages == nil && !o.isTimeless() && (o.isResized() || o.peakAt() == 0)
 }
 
 // isResized reports whether the top line stands for two sizes, today's and the changed one.
@@ -89,7 +89,7 @@ func (o *outlook) ceilingNames() []string {
 func (o *outlook) outcome() string {
 	level := o.changedText(o.Settled)
 	switch isFull := o.FullAt != units.Never; {
-	case o.SettlesAt == units.Never && isFull && (o.Rises || !o.IsChange || o.IsObserved), o.SettlesAt == units.Never && (o.Overshoots || o.LoadPeak > 0):
+	case o.Stages != nil, o.SettlesAt == units.Never && isFull && (o.Rises || !o.IsChange || o.IsObserved), o.SettlesAt == units.Never && o.Overshoots:
 		return ""
 	case o.SettlesAt == units.Never:
 		if level = o.drawn.Percent; o.OwnSize || level == "" {
@@ -149,17 +149,17 @@ func (o *outlook) nameCurves() {
 			forms = slices.Insert(forms, 0, fmt.Sprintf("With it: %s; %s", words, later))
 		}
 		o.mark(name, "", forms...)
-	case words == "" && o.FullAt == units.Never && o.LoadPeak == 0 && o.noteOfRow(1) != "":
-		o.mark(name, "", fmt.Sprintf("With the change: %s", o.noteOfRow(1)), fmt.Sprintf("With it: %s", o.noteOfRow(1)), "With it")
+	case words == "" && o.FullAt == units.Never && o.Stages == nil && o.noteOfRow(1) != "":
+		o.mark(name, "", fmt.Sprintf("With the change: %s", o.noteOfRow(1)), fmt.Sprintf("With it: %s", o.noteOfRow(1)), "Changed")
 	case words == "":
-		o.mark(name, "", "With the change", "With it")
+		o.mark(name, "", "With the change", "Changed")
 	default:
 		o.mark(name, "", fmt.Sprintf("With the change: %s", words), fmt.Sprintf("With it: %s", words), textfmt.Capital(words))
 	}
-	names := []string{"Without it"}
+	names := []string{"Without the change", "No change"}
 	if note := o.deadline(); note != "" {
 		names = slices.Insert(names, 0, fmt.Sprintf("Without it: %s", format.SpellOut(note)), fmt.Sprintf("Without it: %s", note))
-	} else if note := o.noteOfRow(0); note != "" && o.Deadline == "" {
+	} else if note := o.noteOfRow(0); note != "" && o.Deadline == "" && o.Stages == nil {
 		names = slices.Insert(names, 0, fmt.Sprintf("Without it: %s", note))
 	}
 	rank := chart.Minor

@@ -73,11 +73,11 @@ func (h *headline) findNewDate() {
 	}
 }
 
-// keepsDate reports whether the fact must stay after the alerts: a [newDate] or the level that stands for one beside a loss, and whatever
-// rests on a pause of autoscaling.
+// keepsDate reports whether the fact must stay after the alerts: a [newDate] or the level that stands for one beside a loss, that of
+// an [Event], and whatever rests on a pause of autoscaling.
 func (h *headline) keepsDate() bool {
 	fact := h.finding.Fact
-	return restsOnPause(fact) || h.leadsWithLoss && (is[newDate](fact) || is[GrownTo](fact) || is[Overdue](fact) || is[StillGrowing](fact))
+	return restsOnPause(fact) || h.isEvent && fact != nil || h.leadsWithLoss && (is[newDate](fact) || is[GrownTo](fact) || is[Overdue](fact) || is[StillGrowing](fact))
 }
 
 // shortenBesideDate makes room for such a fact, and reports whether it could.
@@ -136,7 +136,9 @@ func (f FullAt) needsLongPause() bool { return f.Ceiling.Proviso == usage.IfLong
 
 // after returns words such as "after 44 d instead of 22".
 func (f FullAt) after(w Words, date string) Phrase {
-	if f.instead == "" {
+	if f.during != "" {
+		return w.Say("%s", f.during)
+	} else if f.instead == "" {
 		return w.Say("after %s", date)
 	}
 	return w.Say("after %s instead of %s", date, f.instead)

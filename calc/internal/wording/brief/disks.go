@@ -187,6 +187,7 @@ type FullAt struct {
 
 	distant string // the [DistantDate], if a chart shows that, or a rough date
 	instead string // the date without a change, or ""
+	during  string // words such as "on day 3 of the load", which replace the date
 }
 
 // Phrase returns words such as "full after 22 h".

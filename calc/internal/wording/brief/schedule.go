@@ -19,6 +19,8 @@ type Scheduled struct {
 	At   units.Millis
 	Does Part // such as "broker 2 is lost"
 	Loss Part // such as "deletes records older than 1 d"; nil if no record is lost
+	// IsOfCut reports that it starts or ends a shorter retention, as the stages of an [Event] do.
+	IsOfCut bool
 }
 
 // When returns words such as "after 5 days".
@@ -72,7 +74,8 @@ const mostScheduled = 50
 func (r *report) schedule() {
 	w := r.Words()
 	t := layout.Table{Title: "Scheduled changes", Rows: [][]string{{"When", "Date", "Change", "Loss"}}, Remarks: true, Words: []int{0, 1, 2}}
-	for i, s := range r.Appendix.Schedule {
+	all := slices.DeleteFunc(slices.Clone(r.Appendix.Schedule), func(s Scheduled) bool { return s.IsOfCut && r.Event() != nil })
+	for i, s := range all {
 		var loss string
 		if s.Loss != nil {
 			loss = strong(r.prose(format.SpellOut(s.Loss.Phrase(w).String())))
@@ -81,7 +84,7 @@ func (r *report) schedule() {
 		}
 		t.Add(text(s.When(w).Capital()), r.dayAfter(s.At), text(format.SpellOut(s.Does.Phrase(w).Capital())), loss)
 	}
-	if more := len(r.Appendix.Schedule) + 1 - len(t.Rows); more > 0 {
+	if more := len(all) + 1 - len(t.Rows); more > 0 {
 		t.More = textfmt.Count(more, "later change loses no records.", "later changes lose no records.")
 	}
 	if len(t.Rows) > 1 {

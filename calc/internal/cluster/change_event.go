@@ -1,0 +1,30 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// NormalAt returns when no topic has the records of a load or the gap of a cut any more, or 0 without either.
+func NormalAt(d *Description) (last units.Millis) {
+	for i := range d.Topics {
+		if t := &d.Topics[i]; t.cut.Ends() && !t.Load().Ends() {
+			last = max(last, t.cut.To+max(usage.ExpiryOfLoad(LogOf(d, t), 0)-usage.ExpiryOfLoad(LogOf(d, DuringCut(t)), 0), 0))
+		} else {
+			last = max(last, d.normalAt(t))
+		}
+	}
+	return last
+}
+
+// OnlyLowersLimits reports whether the topics of a comparison keep their configs, apart from retention limits that fall.
+func (delta *Delta) OnlyLowersLimits() bool {
+	return !slices.ContainsFunc(delta.Topics(), func(t TopicChange) bool {
+		rest := t.Log
+		rest.RetentionMs, rest.RetentionBytes = t.Old.RetentionMs, t.Old.RetentionBytes
+		rest.LocalRetentionMs, rest.LocalRetentionBytes = t.Old.LocalRetentionMs, t.Old.LocalRetentionBytes
+		return t.Was == nil || rest != t.Old || keepsLonger(t.Old, t.Log)
+	})
+}

@@ -1,0 +1,165 @@
+package fit
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file tells a load or a cut that ends from what happens to the disks anyway.
+
+// Event returns nil unless the cluster has a [Cluster.Baseline], and such a load or cut.
+func (c *Cluster) Event() *brief.Event {
+	if c.event == nil && c.Baseline != nil {
+		c.event = new(c.findEvent())
+	}
+	if c.event == nil {
+		return nil
+	}
+	return *c.event
+}
+
+func (c *Cluster) eventLeads() bool { return c.Event() != nil && c.Event().Leads }
+
+func (c *Cluster) findEvent() *brief.Event {
+	r := c.stageReader()
+	if r == nil {
+		return nil
+	}
+	from := c.fromToday()
+	e := &brief.Event{
+		Stages: r.stages(), Restore: c.Restore(), Limit: c.limit(), Enlarged: c.sizes,
+		MaxSize: r.future.Logs.Size, LoadEnds: r.delta.LoadEnds, IsUndated: !from.hasDates(), OnlyCuts: c.onlyCuts(),
+	}
+	for i := range e.Stages {
+		s := &e.Stages[i]
+		s.NeverFits = s.Kind == usage.StageRestore && e.Restore.Outcome == brief.RestoreNever
+		if days := c.Calendar(); days.HasDate && !e.HidesTime(*s) {
+			s.Date = days.DayAfter(s.At)
+		}
+	}
+	peak, cut, end := e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut), c.outlook.end
+	switch {
+	case peak != nil:
+		if end != nil && end.At > 0 && end.At <= peak.At+r.span && peak.Used >= end.Ceiling.Of(peak.Size) {
+			e.Full = new(*end)
+			e.Full.At = r.withinInterval(end.At, end.Ceiling.Of(peak.Size))
+		}
+	case cut != nil:
+		e.IsAtBest = slices.ContainsFunc(from.Topics(), func(t cluster.TopicChange) bool { return cluster.IsDiskUsage(t.Topic) && t.Dip().To > 0 })
+		if from.Settles && c.growth != nil && c.limit().Status(cut.Used, cut.Size) == brief.OK {
+			e.BelowUntil = r.future.Staying(r.cutLogs).Reaches(c.limit().Of(cut.Size) + 1)
+		}
+	default: // it is after the horizon
+		return nil
+	}
+	if e.Leads = r.isAboutEvent(e); e.Leads {
+		e.Anyway = r.anyway(e)
+	}
+	return e
+}
+
+// isAboutEvent reports whether the level of the answer is that of the event, or else no higher than without the change. A lasting part of
+// the change that needs more room keeps the headline. So do a disk that is full already, a failure and autoscaling, which have their own words,
+// and a horizon that ends before the load has expired.
+func (r *stageReader) isAboutEvent(e *brief.Event) bool {
+	level, end := r.level(), r.outlook.end
+	if level.Size == 0 || level.Failure != usage.NoFailure || r.IsAutoscaled() || r.fullNow || end != nil && end.At == 0 ||
+		r.delta.LoadExpires > r.result.Horizon || e.IsUndated || r.delta.Unknown != nil || cluster.KeysAssumed(r.result) || r.isInstance() {
+		return false
+	}
+	if e.LoadEnds == 0 && end != nil && end.At <= r.restoreAt {
+		return false
+	}
+	const rounding = 10 // per mille
+	highest, without := format.Permille(level.Peak, level.Size), r.futureWithoutChange().Peak()
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && (e.Full != nil || highest <= format.Permille(peak.Used, peak.Size)+rounding/2) {
+		return true
+	}
+	return e.OnlyCuts || highest <= format.Permille(without.Peak, without.Size)+rounding
+}
+
+// anyway returns the dates that the disks have apart from the event.
+func (r *stageReader) anyway(e *brief.Event) brief.Anyway {
+	dates, size := r.Dates(), r.future.Logs.Size
+	a := brief.Anyway{Above: units.Never, Full: brief.FullAt{At: units.Never, Ceiling: r.outlook.ceiling}, Within: cmp.Or(r.Trend().Time, r.result.Horizon)}
+	apart := func(date brief.Date, mark units.Bytes) units.Millis {
+		switch {
+		case !date.IsKnown:
+			return units.Never
+		case e.LoadEnds > 0 && r.delta.LoadStarts <= date.At && date.At <= e.Stages.Ends():
+			date.At = r.future.WithoutLoad(r.delta.LoadStarts, e.Stages.Ends()).Reaches(mark)
+		}
+		if date.At > a.Within && (r.growth == nil || r.isDistant(date.At) || r.outlastsLoad(date.At)) {
+			return units.Never
+		}
+		return date.At
+	}
+	a.Full.At = apart(dates.Full, r.outlook.ceiling.Of(size))
+	// A restore that takes a disk above the limit is the cause of that date.
+	if last := e.Stages[len(e.Stages)-1]; e.LoadEnds > 0 || r.limit().Status(last.Used, last.Size) == brief.OK {
+		a.Above = apart(dates.AboveLimit, r.limit().Of(size)+1)
+	}
+	if deadline := r.Deadline(); deadline != nil {
+		a.IsAsToday = format.Date(deadline.At) == format.Date(a.Full.At)
+	}
+	return a
+}
+
+// onlyCuts reports whether a comparison does nothing but lower retention limits.
+func (c *Cluster) onlyCuts() bool {
+	delta, today := cluster.DeltaOf(c.input.Description), c.BeforeChange()
+	if delta == nil || today == nil || delta.LoadEnds > 0 || c.Factors() != nil || c.Cluster.Capacity() != delta.Start.Capacity {
+		return false
+	}
+	isOther := func(p core.Pair) bool {
+		key := names.WithoutTopic(p.Key)
+		return key != "horizon" && !strings.Contains(key, "retention.")
+	}
+	return !slices.ContainsFunc(slices.Concat(c.SettingsSince(today), c.DroppedSince(today)), isOther) && delta.OnlyLowersLimits()
+}
+
+// addEvent makes the stages the rows of a comparison.
+func (c *Cluster) addEvent(d *brief.Draft) {
+	e := c.Event()
+	if e == nil {
+		if end := c.outlook.end; c.fromToday().endsBeforeLoad(end) {
+			d.Add(brief.Entry{Rank: brief.Failure, Says: brief.GrowthComesFirst(end.Ceiling)})
+		}
+		return
+	}
+	d.Change.Event = e
+	if without := d.Appendix.Without; d.Rows == nil && without != nil && without.Within > 0 { // the throughput grows
+		d.Rows = []brief.Bar{rowOf(brief.Bar{Peak: without.Peak.Bytes, Size: without.Peak.Size}, e.Stages[0].Used, nil, without.Within)}
+	}
+	if len(d.Bars) > 0 {
+		d.Rows = e.Rows(d.Words(), d.Rows)
+	}
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && d.Transition != nil && c.growth != nil {
+		d.Transition.GrownPeak, d.Transition.GrownPeakAt = peak.Used, peak.At
+	}
+	if e.Leads && !e.Anyway.IsInTime() {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: e.Apart(d.Words())})
+	}
+}
+
+// drawEvent adds the stages to a course.
+func (c *Cluster) drawEvent(course *usage.Course) {
+	course.LoadAt = cluster.LoadStarts(c.input.Description)
+	e := c.Event()
+	if e == nil || c.isInstance() && !c.judgesInstance() {
+		return
+	}
+	course.Stages = e.Stages
+	if level := cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut)); course.Rises {
+		course.After, course.AfterAt = level.Used, level.At
+	}
+}

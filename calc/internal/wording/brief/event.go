@@ -1,0 +1,315 @@
+package brief
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file words the stages of a load or a cut that ends. Their times count from its start.
+
+// Event is such a load, such a cut, or both.
+type Event struct {
+	Stages  usage.Stages
+	Restore *Restore // nil without a shorter retention
+	Limit   Limit
+	// Enlarged and MaxSize are as in [Bar], if autoscaling changes the sizes of the stages.
+	Enlarged Enlargement
+	MaxSize  units.Bytes
+
+	LoadEnds units.Millis // 0 without a load
+	Full     *FullAt      // nil unless the load takes a disk to its ceiling
+	// BelowUntil is when the growth would take a disk above the limit if a cut without a load stayed, or 0.
+	BelowUntil units.Millis
+	IsAtBest   bool // that cut counts on data which only disk.used shows
+	OnlyCuts   bool // the change has nothing but that cut
+	IsUndated  bool // the times at which records expire rest on an assumed retention
+
+	// Leads reports that the headline is about the event. Only then has Anyway its dates.
+	Leads  bool
+	Anyway Anyway
+}
+
+// Anyway is when a disk passes the limit and reaches its ceiling, apart from an event. Each time may be Never.
+type Anyway struct {
+	Above     units.Millis
+	Full      FullAt
+	Within    units.Millis // the time to plan for
+	IsAsToday bool         // Full is the date without the change too
+}
+
+// IsInTime reports whether a date is within the time to plan for, so that it counts for the status.
+func (a Anyway) IsInTime() bool { return min(a.Above, a.Full.At) <= a.Within }
+
+// Event returns the load or the cut that ends, or nil.
+func (d *Draft) Event() *Event {
+	if d.Change == nil {
+		return nil
+	}
+	return d.Change.Event
+}
+
+// cutsWithLoad reports whether a cut waits for a later load.
+func (e *Event) cutsWithLoad() bool {
+	return e.Restore != nil && e.Restore.Planned > 0 && e.Restore.CutAt == e.Stages.Starts()
+}
+
+// Label names a stage.
+func (e *Event) Label(w Words, s usage.Stage) string {
+	switch s.Kind {
+	case usage.StageToday:
+		return w.Say("Today").String()
+	case usage.StageStart:
+		return w.Say("Load starts").String()
+	case usage.StageCut:
+		return w.Say("With the cut").String()
+	case usage.StagePeak:
+		return w.Say("Peak").String()
+	case usage.StageRestore:
+		if s.NeverFits {
+			return w.Say("If restored").String()
+		}
+		return w.Say("Restore").String()
+	}
+	return w.Say("Afterwards").String()
+}
+
+// HidesTime reports whether the time of a stage rests on an assumed retention.
+func (e *Event) HidesTime(s usage.Stage) bool {
+	return e.IsUndated && (s.Kind == usage.StageAfter || s.Kind == usage.StagePeak && s.At != e.LoadEnds)
+}
+
+// Since returns the time from the start of the event until a stage, such as "7 d". It is "" if there is none to state.
+func (e *Event) Since(s usage.Stage) string {
+	if s.At <= e.Stages.Starts() || e.HidesTime(s) {
+		return ""
+	}
+	return format.Date(s.At - e.Stages.Starts())
+}
+
+// When returns words such as "7 d after the start", without any date. They are empty for today.
+func (e *Event) When(w Words, s usage.Stage) Phrase {
+	switch since := e.Since(s); {
+	case s.Kind == usage.StageStart:
+		return w.Say("in %s", Later(s.At))
+	case since == "":
+		return Phrase{}
+	case e.Stages.Starts() == 0:
+		return w.Say("after %s", since)
+	default:
+		return w.Say("%s after the start", since)
+	}
+}
+
+// Rows returns the stages as the bars of a screen. rising are the [Draft.Rows] of a usage that never stops rising, or nil. The first has
+// the future without the change.
+func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
+	for _, s := range e.Stages {
+		row := Bar{Label: e.Label(w, s), Peak: s.Used, Size: s.Size, Aside: true, Note: e.note(w, s).String()}
+		if e.Enlarged.Today > 0 {
+			row.Size, row.Enlarged = e.MaxSize, Enlargement{Today: s.Size, AtPeak: s.Size}
+		}
+		switch s.Kind {
+		case usage.StageToday:
+			if row.IsRow = s.Used == 0; rising != nil {
+				row.Note, row.HasDeadline = rising[0].Note, rising[0].HasDeadline
+			}
+		case usage.StageStart:
+			if today := &rows[0]; today.Note == "" && today.Size > 0 && today.Size == row.Size && today.Share() == row.Share() { // one row says both
+				today.Note = e.untilStart(w, s).String()
+				continue
+			}
+		case usage.StageAfter:
+			if e.LoadEnds == 0 { // the restore still has the level of the cut, so one row says both
+				restore := &rows[len(rows)-1]
+				row.Label, row.Note = restore.Label, w.Say("%s; refilled %s", restore.Note, e.When(w, s)).String()
+				rows = rows[:len(rows)-1]
+			}
+		case usage.StagePeak, usage.StageCut:
+			if row.Aside = false; e.Full != nil {
+				row.Status = Fails
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (e *Event) note(w Words, s usage.Stage) Phrase {
+	switch {
+	case s.Kind == usage.StageToday:
+		return Phrase{}
+	case s.Kind == usage.StageStart && e.cutsWithLoad():
+		return w.Say("cut %s", e.start(w, s))
+	case s.Kind == usage.StageStart:
+		return e.start(w, s)
+	case s.Kind == usage.StageCut && 0 < e.BelowUntil && e.BelowUntil <= e.Anyway.Within:
+		return w.Say("if it stays, above %s after %s", e.Limit, format.RoundedDown(e.BelowUntil))
+	}
+	if s.Date != "" && e.Stages.Starts() == 0 {
+		return w.Say("on %s", s.Date)
+	}
+	return w.Join(", ", Text(s.Date), e.When(w, s))
+}
+
+// start returns words such as "on 2027-11-26" or "in 45 days".
+func (e *Event) start(w Words, s usage.Stage) Phrase {
+	if s.Date != "" {
+		return w.Say("on %s", s.Date)
+	}
+	return e.When(w, s)
+}
+
+func (e *Event) untilStart(w Words, s usage.Stage) Phrase {
+	if e.cutsWithLoad() {
+		return w.Say("until the cut %s", e.start(w, s))
+	}
+	return w.Say("until the load starts %s", e.start(w, s))
+}
+
+// Apart returns the sentence about the dates that the disks have anyway, or nil.
+func (e *Event) Apart(w Words) Part {
+	a := e.Anyway
+	var fact Part
+	switch isAbove := 0 < a.Above && a.Above < a.Full.At; {
+	case isAbove && a.Full.At != units.Never && a.Full.isFull() && a.Full.Ceiling.Proviso == usage.Always:
+		fact = w.Say("a disk is above the %s limit after %s, and %s", e.Limit, format.Date(a.Above), a.Full)
+	case isAbove && a.Full.At != units.Never:
+		fact = w.Say("a disk is above the %s limit after %s, and %s", e.Limit, format.Date(a.Above), a.Full.on(w, w.Say("it")))
+	case isAbove:
+		fact = w.Say("a disk is above the %s limit after %s", e.Limit, format.Date(a.Above))
+	case a.Full.At != units.Never:
+		fact = a.Full.on(w, w.Say("a disk"))
+	case a.Above == 0 && e.Stages.Starts() > 0:
+		return w.Say("the usage is above the %s limit even before the load", e.Limit)
+	default:
+		return nil
+	}
+	switch {
+	case e.LoadEnds > 0:
+		return w.Say("apart from the load, %s", fact)
+	case a.IsAsToday:
+		return w.Say("with the old retention back, %s, as without the cut", fact)
+	}
+	return w.Say("with the old retention back, %s", fact)
+}
+
+// Fact returns what the cut buys, or how high the load gets. isAtBest reports that the level counts on all data following the cut.
+func (e *Event) Fact(w Words, isAtBest bool) Part {
+	today, s := e.Stages[0], *cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut))
+	share, before := format.Share(s.Used, s.Size), format.Share(today.Used, today.Size)
+	level := w.Say("%s", share)
+	if isAtBest || e.IsAtBest {
+		level = w.Say("%s at best", share)
+	}
+	switch isAbove := e.Limit.Status(s.Used, s.Size) != OK; {
+	case e.Full != nil:
+		full := FillsUp{Disk: w.Say("a disk"), FullAt: *e.Full}
+		full.Within, full.during = false, e.dayOfLoad(w, e.Full.At)
+		return full
+	case s.Kind == usage.StageCut && e.OnlyCuts && s.Used < today.Used && share != before:
+		return w.Say("the cut lowers the fullest disk from %s to %s, until you restore", before, level)
+	case s.Kind == usage.StageCut:
+		return w.Say("with the cut, the fullest disk is at %s", level)
+	case isAbove:
+		return w.Say("the load takes the fullest disk to %s, above the %s limit", level, e.Limit)
+	default:
+		return w.Say("the load peaks at %s", level)
+	}
+}
+
+// dayOfLoad returns words such as "on day 3 of the load".
+func (e *Event) dayOfLoad(w Words, at units.Millis) string {
+	starts := e.Stages.Starts()
+	switch {
+	case at > e.LoadEnds+units.Hour:
+		return w.Say("%s after the load has ended", format.RoundedDown(at-e.LoadEnds)).String()
+	case e.LoadEnds-starts <= units.Day:
+		return w.Say("during the load").String()
+	}
+	return w.Say("on day %d of the load", int64((min(at, e.LoadEnds-1)-starts)/units.Day)+1).String()
+}
+
+// sayAsEvent is [headline.sayAsChange] for an event that leads. It reports whether the finding was a verdict on the disks.
+func (h *headline) sayAsEvent(b *Brief) bool {
+	e, f := b.Event(), &h.finding
+	if e == nil {
+		return false
+	}
+	if i := slices.IndexFunc(h.alerts, is[LaterLoss]); i >= 0 && e.Stages.Of(usage.StageStart) != nil {
+		loss := h.alerts[i].(LaterLoss)
+		loss.date = e.Stages.Of(usage.StageStart).Date
+		h.alerts[i] = loss
+	}
+	if !e.Leads {
+		return false
+	}
+	fact := f.Fact
+	if growing, grows := fact.(StillGrowing); grows {
+		fact = growing.Fact
+	}
+	verdict, isFit := f.Verdict.(Fit)
+	hasLevel := isFit && is[Usage](fact) && fact.(Usage).Basis == Peak && (b.IfOtherDataStays.Size == 0 || e.LoadEnds == 0)
+	if !hasLevel && !is[FillsUp](fact) && !is[FillsWithChange](fact) && !is[ObservedGrowth](fact) && !is[GrownTo](fact) {
+		return false
+	}
+	h.isEvent = true
+	f.Verdict, f.Then, f.Fact = nil, nil, e.Fact(h.Words, h.belowLimit != nil && !b.LevelIsEstimate)
+	f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && isFit && verdict.Status == OK && h.belowLimit == nil && !e.Anyway.IsInTime() {
+		f.Fact = h.Say("the load fits at %s", format.Share(peak.Used, peak.Size))
+	}
+	if below := h.belowLimit; below != nil && hasLevel {
+		below.Until, below.followsLevel = cmp.Or(verdict.Until, fact.(Usage).Grown), e.LoadEnds > 0
+	}
+	if !is[FillsUp](f.Fact) {
+		if is[AfterBalancing](f.When) { // the level comes first
+			f.Fact, f.When = h.Join(" ", f.Fact, f.When), nil
+		}
+		h.joinReassignment()
+	}
+	if apart := e.Apart(h.Words); apart != nil && e.Anyway.IsInTime() {
+		h.further = append(h.further, Text(format.SpellOut(h.Sentences(apart))))
+	}
+	return true
+}
+
+// Helps reports whether a change gains room or time, even if a disk still fills up.
+func (b *Brief) Helps() bool {
+	if e := b.Event(); e != nil && e.Stages.Of(usage.StageRestore) != nil {
+		level := cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut))
+		return e.Full == nil && e.Limit.Status(level.Used, level.Size) != Fails
+	}
+	full := b.LeadingDates().Full
+	return b.Change != nil && b.Change.Deadline != nil && full.IsKnown && full.At > b.Change.Deadline.At && usage.Differ(full.At, b.Change.Deadline.At)
+}
+
+// LaterLoss is the alert for a cut that waits for a load.
+type LaterLoss struct {
+	At   units.Millis
+	Loss Part
+
+	date string // as it was typed, or ""
+}
+
+// Phrase returns words such as "in 45 days, the change deletes records older than 3 days".
+func (l LaterLoss) Phrase(w Words) Phrase {
+	if l.date != "" {
+		return w.Say("on %s, %s", l.date, l.Loss)
+	}
+	return w.Say("in %s, %s", Later(l.At), l.Loss)
+}
+
+// GrowthComesFirst is a ceiling that a disk reaches before a load starts.
+type GrowthComesFirst usage.Ceiling
+
+// Phrase returns the sentence.
+func (g GrowthComesFirst) Phrase(w Words) Phrase {
+	if usage.Ceiling(g).IsThreshold() {
+		return w.Say("the growth takes the disk to the threshold before the load starts")
+	}
+	return w.Say("the growth fills the disk before the load starts")
+}

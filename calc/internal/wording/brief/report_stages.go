@@ -1,0 +1,65 @@
+package brief
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/layout"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
+
+// This file has the stages of an [Event] in a report.
+
+// stages writes their table. It has the changes of a cut that ends, which the schedule then leaves out.
+func (r *report) stages() {
+	e, w := r.Event(), r.Words()
+	if e == nil {
+		return
+	}
+	t := layout.Table{Rows: [][]string{{"Stage", "When", "Date", text(r.judged(w.Say("fullest disk")).Phrase(w).Capital()), "What happens"}}, Words: []int{0, 1, 2, 4}}
+	for _, s := range e.Stages {
+		var date string
+		if !e.HidesTime(s) {
+			date = r.dayAfter(s.At)
+		}
+		t.Add(e.Label(w, s), text(format.SpellOut(e.When(w, s).String())), date, r.level(Amount{Bytes: s.Used, Size: s.Size}), r.atStage(e, s))
+	}
+	r.m.Table(withoutEmptyColumns(t))
+}
+
+// atStage says what changes at a stage, and which records that deletes.
+func (r *report) atStage(e *Event, s usage.Stage) string {
+	w := r.Words()
+	say := func(p Part) string { return text(format.SpellOut(p.Phrase(w).String())) }
+	var notes []string
+	switch {
+	case s.NeverFits:
+		return strong("the old retention does not fit")
+	case s.Kind == usage.StagePeak && e.Full != nil:
+		return strong(say(e.Fact(w, false)))
+	case s.Kind == usage.StagePeak && s.At == e.LoadEnds:
+		return "the load ends"
+	case s.Kind == usage.StageAfter && e.LoadEnds > 0:
+		return "the records of the load have expired"
+	case s.Kind == usage.StageAfter:
+		return "the old retention has filled up again"
+	case s.Kind == usage.StagePeak, s.Kind == usage.StageToday && e.LoadEnds == 0:
+		return ""
+	}
+	steps := slices.DeleteFunc(slices.Clone(r.Appendix.Schedule), func(step Scheduled) bool { return !step.IsOfCut || step.At != s.At })
+	const most = 3
+	for _, step := range steps[:min(len(steps), most)] {
+		if notes = append(notes, say(step.Does)); step.Loss != nil {
+			notes = append(notes, strong(r.prose(format.SpellOut(step.Loss.Phrase(w).String()))))
+		}
+	}
+	if len(steps) > most {
+		notes = append(notes, textfmt.Count(len(steps)-most, "more change", "more changes"))
+	}
+	if s.Kind == usage.StageCut && 0 < e.BelowUntil && e.BelowUntil <= e.Anyway.Within {
+		notes = append(notes, say(w.Say("if the cut stays, the disk passes the limit after %s", format.RoundedDown(e.BelowUntil))))
+	}
+	return strings.Join(notes, "; ")
+}
