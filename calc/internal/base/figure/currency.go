@@ -56,10 +56,13 @@ func (c Currency) HasDecimalPoint() bool {
 // PerHour ends the value of an hourly price.
 const PerHour = "/h"
 
+// PerTiB ends the value of a price that was specified per TB or per TiB.
+const PerTiB = "/TiB"
+
 // CurrencyOf returns the currency of a price.
 func CurrencyOf(text string) Currency {
 	text, _ = CutRemark(PlainPrice(text))
-	_, currency := CutCurrency(strings.TrimSuffix(text, PerHour))
+	_, currency := CutCurrency(strings.TrimSuffix(strings.TrimSuffix(text, PerHour), PerTiB))
 	return currency
 }
 

@@ -21,6 +21,7 @@ const HoursPerMonth = 730
 type Prices struct {
 	PerGiB    int64 // of disk
 	PerBroker int64 // without its disks
+	PerTiB    int64 // the price that PerGiB was specified as, or 0
 	Hourly    int64 // the price per hour that PerBroker was specified as, or 0
 	Currency  figure.Currency
 }

@@ -24,12 +24,19 @@ func (g *Goals) setPrice(p core.Pair) *units.FieldError {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
 	amount, isHourly := strings.CutSuffix(p.Value, figure.PerHour)
+	amount, isPerTiB := strings.CutSuffix(amount, figure.PerTiB)
 	number, currency := figure.CutCurrency(amount)
 	if currency.Differs(figure.Dollars) && p.Key == goal.Price { // a GiB costs thousands of VND
 		most, hint = 100_000, "use a number above 0 and up to 100,000"
 	}
 	price, err := units.ParseScaled(number, money.Scale, false)
-	if err != nil || price == 0 || price > most*money.Scale || isHourly && p.Key != goal.BrokerPrice {
+	if p.Key == goal.Price {
+		if g.Prices.PerTiB = 0; isPerTiB {
+			const millionth, gibPerTiB = money.Scale / 1_000_000, int64(units.TiB / units.GiB)
+			g.Prices.PerTiB, price = price, (price/gibPerTiB+millionth/2)/millionth*millionth
+		}
+	}
+	if err != nil || price == 0 || isPerTiB && p.Key != goal.Price || price > most*money.Scale || isHourly && p.Key != goal.BrokerPrice {
 		return invalid(p, "is not a valid price", hint)
 	}
 	if p.Key == goal.BrokerPrice {

@@ -15,7 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file reads a price as price lists write it, and converts it to a month of one broker or of one GiB. A broker's hourly price stays one.
+// This file reads a price as price lists write it, and converts it to a month of one broker or of one GiB. A price per hour or per TiB stays one.
 
 // priceBasis is a kind of unit that a price is for.
 type priceBasis int
@@ -42,7 +42,7 @@ var priceUnits = []priceUnit{
 	{"mo mth month monthly", perPeriod, 1, 1},
 	{"y yr year yearly annual annually annum p.a", perPeriod, 1, 12},
 	{"gb gib", perSize, 1, 1},
-	{"tb tib", perSize, 1, 1024},
+	{"tb tib", perSize, 1, gibPerTiB},
 	{"broker node", perBroker, 1, 1},
 }
 
@@ -118,8 +118,18 @@ func (f Field) readPrice(text string) (Reading, *units.FieldError) {
 	if hourly, problem := f.readFigure(number); problem == nil && isHourly && f.Key == goal.BrokerPrice {
 		r.Value = currency.Setting(hourly.Value) + figure.PerHour
 	}
+	if units, _ := unitsOfPrice(unitText); f.Key == goal.Price && slices.ContainsFunc(units, priceUnit.isTiB) {
+		if perTiB, err := figure.Parse(f.monthly(number, priceUnit{num: scale.num * gibPerTiB, den: scale.den}), f.Context()); err == nil {
+			price, _ := perTiB.Number.Times(1_000_000, 1)
+			r.Value = currency.Setting(textfmt.Decimal(price, 6)) + figure.PerTiB
+		}
+	}
 	return r, nil
 }
+
+const gibPerTiB = 1024
+
+func (u priceUnit) isTiB() bool { return u.basis == perSize && u.den == gibPerTiB }
 
 // scaleOfPrice returns the product of the units in a text. The error has no key.
 func (f Field) scaleOfPrice(text string) (priceUnit, *units.FieldError) {

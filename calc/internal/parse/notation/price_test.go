@@ -16,7 +16,7 @@ func TestAPriceIsReadWithItsUnits(t *testing.T) {
 		"disk.price=0.96EUR/GB/a": "0.08EUR", "disk.price=0.96EUR/GB-a": "0.08EUR", "broker.price=400EUR/month each": "400EUR",
 		"broker.price=$1,200": "$1200", "broker.price=15,000JPY": "15000JPY", "broker.price=1.200,50 €": "1200.50€", "broker.price=1 200 €": "1200€",
 		"broker.price=400\u00a0€": "400€", "broker.price=1\u202f200\u00a0zł": "1200zł", "broker.price=1.2EUR": "1.2EUR",
-		"disk.price=$0.10/GB-month": "$0.10", "disk.price=0.10USD/GB": "0.10USD", "disk.price=80USD (per TB)": "0.078125USD",
+		"disk.price=$0.10/GB-month": "$0.10", "disk.price=0.10USD/GB": "0.10USD", "disk.price=80USD (per TB)": "80USD/TiB",
 		"disk.price=0.125EUR": "0.125EUR", "disk.price=0.35元": "0.35元", "remote.price=0.276USD/GiB/year": "0.023USD",
 	} {
 		r, err := read(typed)

@@ -123,6 +123,9 @@ func (c Cost) Phrase(w Words) Phrase {
 	if c.Servers > 0 {
 		total = w.Say("brokers and storage cost %s", c.Monthly())
 	}
+	if c.PerTiB > 0 {
+		total = w.Say("%s %s", total, c.unitPrice())
+	}
 	switch {
 	case c.Before == 0:
 	case c.changesServers():
@@ -185,11 +188,19 @@ func (c Cost) Monthly() string {
 	return fmt.Sprintf("%s per month", c.Money(c.Cents))
 }
 
+// unitPrice names the unit of a price per TB, which many take for 1,000 GB.
+func (c Cost) unitPrice() string {
+	return fmt.Sprintf("at %s per TiB", money.Price(c.PerTiB, c.Currency))
+}
+
 // InTotal is [Cost.Monthly] beside a figure for one broker.
 func (c Cost) InTotal() string {
 	total := fmt.Sprintf("%s per month in total", c.Money(c.Cents))
 	if c.WithoutRemote {
 		total = fmt.Sprintf("%s per month in total, without remote storage", c.Money(c.Cents))
+	}
+	if c.PerTiB > 0 {
+		total = fmt.Sprintf("%s, %s", total, c.unitPrice())
 	}
 	if c.Enlarged > 0 {
 		return fmt.Sprintf("%s; %s after autoscaling", total, c.Money(c.Enlarged))
