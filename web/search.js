@@ -72,12 +72,12 @@
   }
 
   /**
-   * Returns the words of a text. A key such as retention.ms is one word.
+   * Returns the words of a text. A key such as retention.ms is one word, and so is a time such as 04:00.
    * @param {string} text
    * @returns {string[]}
    */
   function words(text) {
-    return text.toLowerCase().replace(/\w+n['’]t\b/g, "not").match(/[\p{L}\d]+(?:\.[\p{L}\d]+)*/gu) ?? [];
+    return text.toLowerCase().replace(/\w+n['’]t\b/g, "not").match(/\d\d?:\d\d|[\p{L}\d]+(?:\.[\p{L}\d]+)*/gu) ?? [];
   }
 
   /** @param {string} text */

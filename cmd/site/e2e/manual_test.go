@@ -71,6 +71,8 @@ func TestManualSearchAndNavigation(t *testing.T) {
 	search("how big should segment.bytes be", `/^How big should segment/`)
 	search("increase partitions disk impact", `/increase the partitions/`)
 	search("can I delete log files by hand", `/^Can I delete log files/`)
+	search("04:00", `/ApsaraMQ|time\.zone/`)
+	search("share a link", `/^How do I share/`)
 	search("tention", `/^undefined$/`)
 	search("segment.by", `/^segment\.bytes /`)
 	search("xylophone", `/^undefined$/`)
