@@ -136,20 +136,28 @@ func RunWorker() {
 }
 
 func serve(inbox <-chan worker.Packet, send func(string), slice time.Duration) {
-	e := &engine.Engine{ReadAll: readAll}
+	e := &engine.Engine{ReadAll: readAll, SelectFiles: selectFiles}
 	worker.Serve(worker.Server{Handle: e.Handle, Inbox: inbox, Send: send, Yield: browser.Yield, Slice: slice, ReportAfter: progressDelay})
 }
 
 // readAll reads files with the program in cmd/wasm/reader.
-func readAll(sources []inventory.Source, options inventory.Options) (inv *inventory.Inventory, err error) {
-	request, err := json.Marshal(map[string]any{"sources": sources, "options": options})
+func readAll(sources []inventory.Source, options inventory.Options) (*inventory.Inventory, error) {
+	return callReader[*inventory.Inventory](map[string]any{"sources": sources, "options": options})
+}
+
+func selectFiles(files []inventory.Source) (view.Folder, error) {
+	return callReader[view.Folder](map[string]any{"sources": files, "select": true})
+}
+
+func callReader[T any](fields map[string]any) (result T, err error) {
+	request, err := json.Marshal(fields)
 	if err != nil {
-		return nil, err
+		return result, err
 	}
 	reply, err := browser.CallReader(string(request))
 	if err != nil {
-		return nil, err
+		return result, err
 	}
-	err = json.Unmarshal([]byte(reply), &inv)
-	return inv, err
+	err = json.Unmarshal([]byte(reply), &result)
+	return result, err
 }

@@ -12,21 +12,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/cmd/internal/testsize"
+	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 func TestDirectoryFileLimit(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	for i := range maxDirectoryFiles {
+	for i := range dirfiles.MaxFiles {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, strconv.Itoa(i)), nil, 0o600))
 	}
-	d, err := new(terminal).readDirectory(dir)
-	require.NoError(t, err)
-	assert.Equal(t, maxDirectoryFiles, d.skipped)
+	_, err := new(directories).open(new(terminal), dir)
+	assert.ErrorContains(t, err, "skipped 20,000 files")
 
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "one-more"), nil, 0o600))
-	_, err = new(terminal).readDirectory(dir)
+	_, err = new(directories).open(new(terminal), dir)
 	assert.ErrorContains(t, err, "more than 20,000 files")
 }
 

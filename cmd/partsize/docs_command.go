@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 const docsHelp = `usage: partsize docs FILE|DIR … [--check] [FLAG …]
@@ -106,7 +107,7 @@ func markdownFiles(paths []string) (files []string, errs []error) {
 			switch name := filepath.Join(root, path); {
 			case err != nil:
 				errs = append(errs, fmt.Errorf("%s: %v", name, plainError(err)))
-			case entry.IsDir() && path != "." && isHiddenOrInstalled(entry.Name()):
+			case entry.IsDir() && path != "." && dirfiles.IsHiddenOrInstalled(entry.Name()):
 				return fs.SkipDir
 			case entry.Type().IsRegular() && slices.Contains([]string{".md", ".markdown", ".mdx"}, strings.ToLower(filepath.Ext(path))):
 				files = append(files, name)

@@ -161,10 +161,10 @@ func isRemoval(p core.Pair) bool { return p.Key == "remove_broker" }
 func (t *terminal) addFiles(in *answer.Input, f *inputFlags, names []string) {
 	for i, name := range names {
 		if t.folder == nil && isDirectory(name) {
-			if d, err := f.dirs.open(t, name); err != nil {
+			if sources, err := f.dirs.open(t, name); err != nil {
 				in.Problems = append(in.Problems, unreadableArgument("--config", name, err))
 			} else {
-				in.Files = append(in.Files, d.sources...)
+				in.Files = append(in.Files, sources...)
 			}
 			continue
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
+	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 const readHelp = `usage: partsize read FILE … [--format text|json]
@@ -170,24 +171,24 @@ func (t *terminal) readEach(names []string) ([]reading, error) {
 			} else if add(name, err); series != nil {
 				all[len(all)-1].take(series)
 			}
-		} else if d, err := dirs.open(t, name); err != nil {
+		} else if found, err := dirs.open(t, name); err != nil {
 			add(name, err)
 		} else {
-			for _, s := range d.sources {
+			for _, s := range found {
 				addSource(s)
 			}
 		}
 	}
-	inv := dirs.read(sources, inventoryOptions(nil))
+	inv := dirs.Read(sources, inventoryOptions(nil))
 	files := inv.Files
-	skipped, warnings := dirs.skip(inv)
+	skipped, warnings := dirs.Skip(inv)
 	t.warn(noticeTexts(slices.DeleteFunc(slices.Clone(inv.Warnings), func(n inventory.Notice) bool { return n.Digest == "" })))
 	t.warn(noticeTexts(warnings))
 	for k, f := range files {
 		switch i := indexes[k]; {
 		case k == 0 && len(skipped) == len(files):
-			all[i].File, failures[i] = skipped[0].name, bad(formatsHint, "%s: %s", skipped[0].name, noKafkaFiles)
-		case skipped[k] != nil:
+			all[i].File, failures[i] = skipped[0], bad(formatsHint, "%s: %v", skipped[0], formats.ErrNoKafkaFiles)
+		case skipped[k] != "":
 			all[i].skipped = true
 		default:
 			if all[i].take(f.Document); f.Error != "" {
@@ -210,10 +211,10 @@ func (t *terminal) readOrStream(name string) (data []byte, series *inventory.Doc
 		return nil, nil, err
 	}
 	defer file.Close()
-	if data, err = io.ReadAll(io.LimitReader(file, searchedBytes)); err != nil {
+	if data, err = io.ReadAll(io.LimitReader(file, dirfiles.SearchedBytes)); err != nil {
 		return nil, nil, unreadable(name, err)
 	}
-	if int64(len(data)) < searchedBytes {
+	if int64(len(data)) < dirfiles.SearchedBytes {
 		return data, nil, nil
 	}
 	if inventory.Detect(data, name) != kafkaconf.FormatSeries {

@@ -171,6 +171,13 @@ func ReadFile(file app.Value) (data []byte, ok bool) {
 	return bytesOf(buffer), true
 }
 
+// DroppedFiles starts to list the files of a DataTransfer, up to a number. Those in a folder have a webkitRelativePath, and subfolders
+// with the skipped names are left out. wait blocks, so call it in its own goroutine.
+func DroppedFiles(transfer app.Value, skipped []string, most int) (wait func() (list app.Value, ok bool)) {
+	listing := host().Call("filesOf", transfer, strings.Join(skipped, "/"), most)
+	return func() (app.Value, bool) { return await(listing) }
+}
+
 // bytesOf copies an ArrayBuffer.
 func bytesOf(buffer app.Value) []byte {
 	array := app.Window().Get("Uint8Array").New(buffer)

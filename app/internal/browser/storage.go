@@ -27,9 +27,14 @@ func (s Storage) Keys() (keys []string) {
 // Get returns a stored text, or "".
 func (s Storage) Get(key string) string { return Text(s.object().Call("getItem", key)) }
 
+// IsDenied reports whether the browser blocks the storage. web/host.js has then replaced it.
+func (s Storage) IsDenied() bool {
+	return app.IsClient && !s.object().InstanceOf(app.Window().Get("Storage"))
+}
+
 // Set stores a text, and reports whether it will outlast the page.
 func (s Storage) Set(key, text string) (ok bool) {
-	if !s.object().InstanceOf(app.Window().Get("Storage")) { // web/host.js has replaced a denied storage
+	if s.IsDenied() {
 		return false
 	}
 	defer func() { ok = recover() == nil }() // the call throws if the storage is full

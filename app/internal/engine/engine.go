@@ -21,6 +21,8 @@ import (
 type Engine struct {
 	// ReadAll reads files that need the YAML or HCL parser. If it is nil, such files are rejected.
 	ReadAll func([]inventory.Source, inventory.Options) (*inventory.Inventory, error)
+	// SelectFiles chooses among the files of folders, with the same program.
+	SelectFiles func([]inventory.Source) (view.Folder, error)
 
 	runs      []*run // most recently used first
 	topic     topicCache

@@ -55,7 +55,7 @@ func (j *job) readPasted() pasted {
 	}
 	var formats []string
 	for _, f := range inv.Files {
-		if format := fmt.Sprint(f.Format); !slices.Contains(formats, format) {
+		if format := fmt.Sprint(f.Format); !slices.Contains(formats, format) && f.Format != inventory.FormatUnread {
 			formats = append(formats, format)
 		}
 	}
@@ -176,6 +176,8 @@ func (j *job) pasteTopics(s link.Contents, formats string) (v view.Paste, main l
 	return v, main
 }
 
+const readerNotLoaded = "the reader for this format could not be loaded (%v); check the connection and try again"
+
 // read reads files of any format. A failure to load the second program becomes those files' error.
 func (j *job) read(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 	inv := inventory.Read(sources, options)
@@ -188,7 +190,7 @@ func (j *job) read(sources []inventory.Source, options inventory.Options) *inven
 	}
 	for i := range inv.Files {
 		if inv.Files[i].NeedsParser {
-			inv.Files[i].Error = fmt.Sprintf("the reader for this format could not be loaded (%v); check the connection and try again", err)
+			inv.Files[i].Error = fmt.Sprintf(readerNotLoaded, err)
 		}
 	}
 	return inv

@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -61,6 +62,13 @@ func (j *job) askForToday(fields []string) view.Plan {
 	if j.Plan.Baseline == nil {
 		_, files := j.observed(nil)
 		v.Question, v.Needed, v.Source = view.Plain("The files show the topics, but not the brokers."), fields, j.source(files)
+		var unread []string // such as a module that may have the brokers
+		for _, n := range files.Inventory().Warnings {
+			if n.Effect == kafkaconf.Incomplete {
+				unread = append(unread, n.String())
+			}
+		}
+		v.Notices = warningNotices(unread)
 		return v
 	}
 	v.Question = view.Plain("Brokers, disk size and usage are enough to start. Add the growth to get a date.")

@@ -73,7 +73,7 @@ func TestPastesJoinOneText(t *testing.T) {
 	p.pasteText(large)
 	p.pasteText(large)
 	p.pasteText("apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n")
-	assert.Equal(t, []string{"", "Paste, 120 kB", "Paste, 120 kB (2)", "Paste, 54 B"}, p.fileNames())
+	assert.Equal(t, []string{"", "Pasted text", "Pasted text (2)", "Pasted text (3)"}, p.fileNames())
 
 	p.TypeText(both + "#")
 	p.TypeText(both + "# a note")

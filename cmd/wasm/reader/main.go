@@ -23,14 +23,18 @@ func main() {
 	select {}
 }
 
-// read takes the sources and options as JSON, and returns the inventory as JSON.
+// read takes the sources and options as JSON, and returns the inventory as JSON, or else the selection among the files of folders.
 func read(text string) ([]byte, error) {
 	var request struct {
 		Sources []inventory.Source `json:"sources"`
 		Options inventory.Options  `json:"options"`
+		Select  bool               `json:"select"`
 	}
 	if err := json.Unmarshal([]byte(text), &request); err != nil {
 		return nil, err
+	}
+	if request.Select {
+		return json.Marshal(formats.SelectFiles(request.Sources))
 	}
 	return json.Marshal(formats.ReadFiles(request.Sources, request.Options))
 }

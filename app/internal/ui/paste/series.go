@@ -118,7 +118,7 @@ func (d *Dialog) handleSeries(e ui.Event) bool {
 		return false
 	case r.into == nil:
 		d.Page.UsePartitionSeries(r.PastedSeries)
-		d.finish()
+		d.Close()
 	case r.row == "":
 		d.Page.Focus(seriesTopic)
 	default:

@@ -98,7 +98,7 @@ func (sh *Shell) onKey(ctx app.Context, e app.Event) {
 
 func (sh *Shell) onSubmit(_ app.Context, e app.Event) { e.PreventDefault() }
 
-// onDrag accepts files that are dropped anywhere on the page.
+// onDrag accepts files and folders that are dropped anywhere on the page.
 func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 	transfer := e.Get("dataTransfer")
 	hasFiles := transfer.Truthy() && transfer.Get("types").Call("includes", "Files").Bool() //text:no
@@ -107,7 +107,7 @@ func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 	}
 	if hasFiles && e.Get("type").String() == "drop" {
 		browser.SetBusy(true)
-		sh.paste.ReadFiles(transfer.Get("files"))
+		sh.paste.ReadDropped(transfer)
 	} else {
 		ctx.PreventUpdate()
 	}
