@@ -60,7 +60,7 @@ func (c *columns) setTry(row int, key, text string) {
 	switch {
 	case row == view.ClusterRow && key == "disk" && c.Completion(row, key) != "":
 		c.setUnshownDisk(c.Entry(row, key).Today, text)
-	case row == view.ClusterRow && slices.Contains(view.AllTopicsKeys, key):
+	case row == view.ClusterRow && c.ReplacesForAll(key):
 		c.setTryForAll(key, text)
 	default:
 		c.setOwnTry(row, key, text)
@@ -255,8 +255,10 @@ func (c *columns) appendToday(topic view.Row) {
 // appendUnchanged adds a row for one of today's topics. was is its index in a typed baseline.
 func (c *columns) appendUnchanged(topic view.Row, was int) {
 	c.Plan.Topics, c.Rows = append(view.TopicsOf(c.Plan), topic), append(c.Rows, was)
-	for _, key := range view.AllTopicsKeys {
-		c.setOwnTry(len(c.Plan.Topics)-1, key, "")
+	for _, key := range slices.Concat(view.AllTopicsKeys, c.Keys(view.ClusterRow)) {
+		if c.ReplacesForAll(key) {
+			c.setOwnTry(len(c.Plan.Topics)-1, key, "")
+		}
 	}
 }
 

@@ -206,6 +206,15 @@ func withMeasuredRetention(row view.Row, defaults func(string) string) view.Row 
 	return row
 }
 
+// SameValue reports whether two texts of a Kafka config have one value, as 3d and 72h do.
+func SameValue(key, a, b string) bool {
+	valueOf := func(text string) string {
+		value, _ := link.Input(view.Pairs{{Key: key, Value: text}}).KafkaValue(key)
+		return value
+	}
+	return a != "" && b != "" && SettingProblem(key, a)+SettingProblem(key, b) == "" && valueOf(a) != "" && valueOf(a) == valueOf(b)
+}
+
 // SettingProblem returns what is wrong with the text of a setting, whatever the other settings are, or "".
 func SettingProblem(key, text string) string {
 	if text == "" || !IsSetting(key) {

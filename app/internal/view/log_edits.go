@@ -33,6 +33,9 @@ func EditsText(edits Pairs) string {
 	for _, p := range edits[:min(len(edits), most)] {
 		e := ParseEdit(p.Key)
 		key := e.Key // the page lists only keys that it knows
+		if key == MetadataRetention {
+			key = "metadata retention"
+		}
 		if e.Topic != "" {
 			key = Clip(e.Topic) + ":" + key
 		}

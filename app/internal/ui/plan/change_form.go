@@ -125,7 +125,7 @@ func (v *View) usagePair(disk pair) pair {
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
 		usage.Hint = "with the topics below"
-	case hasTopics:
+	case hasTopics, v.plan.Extracts != nil:
 		usage.Hint = "from the topics below"
 	case v.change.IsTyped() && usage.Entry.Today == "":
 		usage.Hint = "size minus available, or add topics"
@@ -157,7 +157,9 @@ var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, vi
 
 // foldedPairs returns the other settings of the cluster, and those for all topics.
 func (v *View) foldedPairs() []pair {
-	setting := func(key, label string) pair { return v.pair(view.ClusterRow, key, label, v.defaultsToday(key)) }
+	setting := func(key, label string) pair {
+		return v.pair(view.ClusterRow, key, label, v.defaultToday(view.ClusterRow, key))
+	}
 	pairs := []pair{
 		v.clusterPair(view.LogDirs, "1"), v.clusterPair(link.Racks, cmp.Or(ui.If(v.service.Zoned, automatic), none)),
 		v.clusterPair(view.PlacementKey, view.KafkaPlaces).withChoices(placements),
@@ -203,6 +205,7 @@ func (v *View) changeSettings() ui.Node {
 	p, pairs, goals := v.page, v.foldedPairs(), v.goalFields()
 	v.unfoldOthers(slices.ContainsFunc(pairs, pair.needsAttention) ||
 		slices.ContainsFunc(goals, func(f field) bool { return f.Problem != "" }))
+	precedence := cmp.Or(ui.If(v.change.IsTyped(), "A topic's own value takes precedence."), "A topic's own value under Try takes precedence.")
 	facts := changesIn(pairs)
 	hasChanges := facts != nil
 	if !hasChanges {
@@ -212,7 +215,7 @@ func (v *View) changeSettings() ui.Node {
 		p.Fold(ui.OtherSettingsID, "All other settings", strings.Join(facts, ", "), func() any {
 			return []any{drawEntries(goals), ui.El("div.sides", drawHead(ui.El("i"), 1), drawPairs(pairs),
 				drawSettingMenu(view.ClusterRow, settingChoices(view.ClusterRow, pairs))),
-				ui.El("p.cap", "A topic's own value takes precedence.", " ", ui.AllKeysLink()), ui.When(!v.hasSteps(), v.steps())}
+				ui.El("p.cap", precedence, " ", ui.AllKeysLink()), ui.When(!v.hasSteps(), v.steps())}
 		}))
 }
 

@@ -129,7 +129,7 @@ func (v *View) otherPairs(row int, shown []string) (pairs []pair) {
 	v.table.otherKeys[row] = keys
 	for _, key := range keys {
 		if !slices.Contains(shown, key) && key != view.DurationKey && key != view.StartKey && key != view.RestoreKey { // those follow what they end
-			pairs = append(pairs, v.pair(row, key, cmp.Or(labels[key], key), v.defaultsToday(key)))
+			pairs = append(pairs, v.pair(row, key, cmp.Or(labels[key], key), v.defaultToday(row, key)))
 		}
 	}
 	return pairs

@@ -67,17 +67,22 @@ func (v *View) allTopicsPairs() []pair {
 	switch today := v.change.Today(view.ClusterRow); {
 	case v.offersRate():
 		rate.Today = v.clusterPair(store.PerTopic, optional).Today
+		rate.Try.UnitOf = cmp.Or(rate.Today.Text, rate.Try.UnitOf)
 	case !hasTopics && today.Get(store.PerTopic) != "":
 		rate.Today.Placeholder = view.Clip(today.Get(store.PerTopic))
 	case hasTopics && hasRemainder:
-		rate.Today.Placeholder = "by topic"
+		rate.Today.Placeholder = byTopic
 	}
 	if rate.Try.Text == "" {
 		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "e.g. 2x"))
 	}
 	pairs := []pair{rate}
 	for _, key := range view.AllTopicsKeys {
-		pairs = append(pairs, v.clusterPair(key, ui.If(hasRemainder, optional)))
+		fallback := optional
+		if !hasRemainder {
+			fallback = v.todayOfAll(key, "")
+		}
+		pairs = append(pairs, v.clusterPair(key, fallback))
 	}
 	for i, p := range pairs {
 		pairs[i].Today.Label, pairs[i].Try.Label = fmt.Sprintf("%s of all topics today", p.Label), fmt.Sprintf("%s of all topics to try", p.Label)
@@ -109,7 +114,7 @@ func (v *View) startPairs(row int) []pair {
 	p := v.pair(view.ClusterRow, view.StartKey, view.StartLabel, "")
 	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "today" //text:yes
 	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
-	p.Hint = "such as 10 months"
+	p.Hint = "such as 10 months, or a date as YYYY-MM-DD"
 	return []pair{p}
 }
 

@@ -34,7 +34,7 @@ func (v *View) headlineSection() ui.Node {
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", a.Status},
 			ui.El("p.title", ui.Attrs{"class", ui.If(isLarge, "solution")}, ui.When(!isSolution || a.Level != view.OK, ui.Icon(a.Level)), example, headline),
 			ui.El("p.summary", v.summary())),
-		missing, v.racksQuestion(), p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), v.answerNotices())...),
+		missing, v.racksQuestion(), p.NoticeList(slices.Concat(v.problemNotices(), v.stepNotices(), v.changeNotices(), v.assumedNotices(), v.answerNotices())...),
 		ui.El("div.acts", v.removedBrokers(), v.placementSwitch(), v.useButton(), ui.Buttons("", actions), v.leadingFixes(), ui.El("span.aside", v.pinButton())), v.pinned(), v.printedCaveat())
 }
 

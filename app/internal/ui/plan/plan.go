@@ -24,8 +24,9 @@ type View struct {
 	grows       bool
 	missing     []view.Problem // units, and the retentions that measured sizes need
 
-	change        *view.Change // nil for a new cluster
-	defaultsToday func(key string) string
+	change        *view.Change            // nil for a new cluster
+	defaultsToday func(key string) string // of a topic whose row lacks the key
+	brokersToday  func(key string) string
 	topicsToday   []view.Row
 	changedRows   []int
 	isChanged     bool       // the column Try is not empty
@@ -53,6 +54,7 @@ type View struct {
 // Render implements [ui.View].
 func (v *View) Render(p *ui.Page) ui.Layout {
 	v.follow(p)
+	v.followFiles()
 	response, wasUnfinished := v.response(), v.answer.LacksFixes
 	v.problems = slices.Concat(v.draft.problems, v.missing)
 	if !response.Stale { // earlier problems may be about text that is gone
@@ -130,6 +132,7 @@ func (v *View) follow(p *ui.Page) {
 
 func (v *View) followChange() {
 	v.defaultsToday = store.TopicDefaults(&view.Document{Cluster: v.change.Today(view.ClusterRow)})
+	v.brokersToday = v.defaultsToday
 	for row, topic := range view.TopicsOf(v.plan) {
 		v.checkUnits(row, topic.Settings)
 		// Beside the usage, the default name stands for the remainder. Only a link or a file can mean that.

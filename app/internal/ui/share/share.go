@@ -89,7 +89,7 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.Share
 	var picture any
 	switch {
 	case p.ShowsRunning():
-		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the card, or the files themselves.",
+		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the picture, or the files themselves.",
 			view.Strong("A link cannot hold a snapshot or pasted files."))
 	case shared.LosesFiles:
 		notice = view.Noticef(view.Warning, "%s It could open another answer. Send the plan's file, or this report.",

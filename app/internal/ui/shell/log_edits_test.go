@@ -81,7 +81,7 @@ func TestGuardsAShortMetadataRetentionReachesThePlan(t *testing.T) {
 		b.settle()
 		assert.False(t, b.saysAtRisk(), kind)
 		b.travel(1)
-		assert.Contains(t, b.text("notices"), view.MetadataRetention+"=7d", kind)
+		assert.Contains(t, b.text("notices"), "metadata retention=7d", kind)
 		assert.True(t, b.saysAtRisk(), kind)
 		assert.Equal(t, "6", b.TriedSettings().Get("partitions"), kind)
 		b.log(1)
