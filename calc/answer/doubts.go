@@ -90,13 +90,18 @@ func (j *job) checked(q Question) (*doubted, error) {
 	if err != nil {
 		return nil, err
 	}
+	return j.doubt(q, a, lengthened), nil
+}
+
+// doubt is [job.checked] for a question that has its forecast.
+func (j *job) doubt(q Question, a *Answer, lengthened *job) *doubted {
 	c := &doubted{job: j, subject: q.forDoubts(j), q: q, a: a, lengthened: lengthened}
 	for _, doubt := range doubts {
 		if doubt.check != nil && c.omits[doubt.name] == "" {
 			doubt.check(c)
 		}
 	}
-	return c, nil
+	return c
 }
 
 // draft returns the draft of the answer with all doubts.
@@ -119,14 +124,19 @@ func (j *job) judge(q Question) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
+	return c.ranked(), nil
+}
+
+// ranked returns the answer with the functions that make its first screen.
+func (c *doubted) ranked() *Answer {
 	c.a.ranked = sync.OnceValues(func() (brief.Draft, *brief.Brief) {
 		d := c.draft()
-		b := withPricedFixes(q.rank(j, c.a, &d))
+		b := withPricedFixes(c.q.rank(c.job, c.a, &d))
 		return d, b
 	})
 	c.a.brief = func() *brief.Brief {
 		_, b := c.a.ranked()
 		return b
 	}
-	return c.a, nil
+	return c.a
 }

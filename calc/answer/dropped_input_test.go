@@ -37,7 +37,7 @@ func TestAChangeOfADescriptionLeavesNothingOut(t *testing.T) {
 	t.Parallel()
 	for after, want := range map[string]string{
 		describedWith(`,"overhead":"300%"`, ""):                            "fails",
-		describedWith("", `{"at":"2d","settings":{"retention.ms":"7d"}}`):  "unknown",
+		describedWith("", `{"at":"2d","settings":{"retention.ms":"7d"}}`):  "fails",
 		describedWith("", `{"at":"2d","settings":{"retention.ms":"36h"}}`): "ok",
 	} {
 		assert.Equal(t, want, ask(t, loadAny(""), changeOf(describedWith("", ""), after)).Brief().Status, after)

@@ -77,3 +77,29 @@ func TestASolvedDiskIsDoubtedOnlyIfAHotPartitionFillsIt(t *testing.T) {
 	assert.Equal(t, "unknown", hot.Status)
 	assert.Contains(t, strings.Join(hot.Findings, " "), "With an even spread, each broker needs")
 }
+
+func TestGuardsAScannedHotPartitionStaysHot(t *testing.T) {
+	t.Parallel()
+	var partitions []string
+	for n, bytes := range []int64{36e9, 36e7, 36e7} { // written within the last hour, in records of 1 kB
+		end := bytes / 1000
+		partitions = append(partitions, fmt.Sprintf(`{"id":%d,"leader":%[1]d,"replicas":[%[1]d],"isr":[%[1]d],"readings":[[1791900590000,0,%[4]d,%[4]d,%[4]d000],[1791900600000,0,%[2]d,%[2]d,%[3]d]],`+
+			`"max_timestamp":[%[5]d,1791900600000],"lookups":[[0,0,1791897000000]],"logs":[{"broker":%[1]d,"bytes":%[3]d}]}`, n, end, bytes, end-end/360, end-1))
+	}
+	var brokers []string
+	for id := range 3 {
+		brokers = append(brokers, fmt.Sprintf(`{"id":%d,"state":"running","log_dirs":[{"path":"/d"}]}`, id))
+	}
+	snapshot := fmt.Sprintf(`{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"brokers":[%s],"topics":[{"name":"a","partition_count":3,"config":{"retention.ms":"3600000"},"partitions":[%s]}]}`,
+		strings.Join(brokers, ","), strings.Join(partitions, ","))
+	version := func(partitions, hours int) string {
+		return manifest("a", fmt.Sprintf("partitions: %d, replicas: 1, config: {retention.ms: %d}", partitions, hours*3_600_000))
+	}
+	for settings, isOpen := range map[string]bool{"disk=120GiB": true, "disk=120GiB a:skew=even": false} {
+		s := loadAny(settings, snapshot)
+		for _, q := range []answer.Question{changeOf(version(3, 1), version(6, 4)), answer.Compare{With: s.With(nil, pairs("a:partitions=6 a:retention.ms=4h")...)}} {
+			gaps := fmt.Sprint(ask(t, s, q).Brief().Gaps)
+			assert.Equal(t, isOpen, strings.Contains(gaps, "a:skew=even"), "%T %s: %s", q, settings, gaps)
+		}
+	}
+}

@@ -93,7 +93,7 @@ func TestAChangeOfTheUploadQuotaFails(t *testing.T) {
 
 	raised := ask(t, loadAny(topic), answer.Diff{Before: side(50_000), After: side(100_000)})
 	assert.Equal(t, answer.OK, raised.Status, "the change does no harm")
-	assert.Equal(t, "fails", raised.Brief().Status)
+	assert.Regexp(t, "upload quota.* does not cause that", strings.Join(raised.Brief().Findings, " "))
 
 	enough := ask(t, loadAny(topic), answer.Diff{Before: side(100_000), After: side(500_000)})
 	assert.Equal(t, answer.OK, enough.Status)

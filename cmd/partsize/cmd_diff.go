@@ -30,7 +30,7 @@ func (t *terminal) compareVersions(source *inputFlags, newArgs, oldArgs []string
 	}
 	after, before := read(newNames), read(oldNames)
 	q.After, q.Before = shareListings(&in, newNames, after, before), shareListings(&in, oldNames, before, after)
-	return t.answer(answer.Load(in), q, format)
+	return t.answerDiff(in, q, format)
 }
 
 // comparePlans runs "compare PLAN". All files but Terraform's plans apply to both sides.
@@ -45,7 +45,21 @@ func (t *terminal) comparePlans(in answer.Input, maxIncrease, format string) err
 			in.Files = append(in.Files, f)
 		}
 	}
-	return t.answer(answer.Load(in), q, format)
+	return t.answerDiff(in, q, format)
+}
+
+// answerDiff writes the answer about a change of the files, and warns if it rests on an old scan.
+func (t *terminal) answerDiff(in answer.Input, q answer.Diff, format string) error {
+	a, err := t.ask(answer.Load(in), q, format)
+	if err != nil {
+		return err
+	}
+	if now, err := currentTime(); err == nil { // otherwise nothing shows the age
+		if warning := a.NoteOldScan(units.Millis(now.UnixMilli())); warning != "" {
+			t.report("warning: %s", warning)
+		}
+	}
+	return t.write(a, format, a.Status == answer.Fails)
 }
 
 // newDiff returns the question without its files, and adds the problems of its flags to the input.

@@ -197,7 +197,8 @@ func TestDiffExitCode(t *testing.T) {
 		"unless retention grows":   {timed, manifest("a", 3, 3, twoDays, tenGiB), "brokers=3 disk=10GiB", 1},
 		"endless at a throughput":  {timed, endless, "brokers=3 disk=10TiB topic.produce=1MB/s", 1},
 		"endless at unknown rate":  {timed, endless, "brokers=3 disk=10TiB", 0},
-		"endless already":          {endless, endless + manifest("b", 1, 1, tenGiB), "brokers=3 disk=1TiB a:topic.produce=1MB/s", 0},
+		"endless already":          {endless, endless + manifest("b", 1, 1, tenGiB), "brokers=3 disk=1TiB a:topic.produce=1MB/s", 1},
+		"endless, and no addition": {endless + manifest("b", 1, 1, tenGiB), endless, "brokers=3 disk=1TiB a:topic.produce=1MB/s", 0},
 		"increase allowed":         {small, large, "--max-increase 100GiB", 0},
 		"increase exceeded":        {small, large, "--max-increase 99GiB", 1},
 		"no increase":              {large, lowered, "--max-increase 0", 0},
@@ -328,7 +329,9 @@ func TestDiffCountsMeasuredSizes(t *testing.T) {
 	compacted := func(partitions int) string { return manifest("a", partitions, 1, "cleanup.policy=compact") }
 	for partitions := 1; partitions <= 3; partitions++ {
 		r := diffOf(t, compacted(2), compacted(partitions)+manifest("b", 2, 1, tenGiB), sizes, "disk=100GiB")
-		assert.Contains(t, r.Headline, "Broker 7 goes from 60 % to 82 % of its disk, above the maximum of 80 %", partitions)
+		assert.Equal(t, exitFinding, r.exit, partitions)
+		assert.Contains(t, r.Headline, "82 %", partitions)
+		assert.Equal(t, 60*gib, r.Disk.Before.Peak, partitions)
 	}
 }
 
@@ -342,7 +345,7 @@ func TestDiffInfersTheThroughputBeforeTheChange(t *testing.T) {
 		replica(0), replica(1)))
 	for _, partitions := range []int{1, 2, 4} {
 		r := diffOf(t, manifest("a", 2, 1, "retention.ms=86400000"), manifest("a", partitions, 1, "retention.ms=172800000"), sizes, "disk=1000GiB")
-		assert.Regexp(t, `Broker 7 goes from 30 % to 6[01] % of its disk`, r.Headline, partitions)
+		assert.Regexp(t, `(to|fits at) 6[01] %`, r.Headline, partitions)
 	}
 }
 
@@ -357,7 +360,7 @@ func TestDiffWithSnapshot(t *testing.T) {
 	r := diff(keyed(6, "retention.ms=1800000"))
 	require.Len(t, r.Topics, 1)
 	assert.Equal(t, "throughput", r.Topics[0].Basis)
-	assert.Regexp(t, `Log directory \S+ of broker \d stays at 72 %`, r.Headline, "other data takes 71 % of the volume")
+	assert.Regexp(t, `log directory peaks at 72 %`, r.Headline, "other data takes 71 % of the volume")
 	assert.Greater(t, r.Limit.Before, 5**r.Topics[0].Before, "the snapshot's other topics count")
 	assert.Greater(t, *r.Topics[0].After, 5**r.Topics[0].Before)
 

@@ -281,6 +281,7 @@ func (c crossed) checkLaws(t *testing.T) {
 	c.checkMaximum(t)
 	c.checkFixes(t, size)
 	c.checkSale(t, size)
+	c.checkSpellings(t)
 	if c.growth == 0 || c.others["survive"] != "" {
 		return
 	}

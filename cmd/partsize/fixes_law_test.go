@@ -146,14 +146,14 @@ func TestFixesOfAPullRequestKeepTheirPromise(t *testing.T) {
 		old, now := fileWith(t, name, fmt.Sprintf(file, 604_800_000)), fileWith(t, name, fmt.Sprintf(file, 2_592_000_000))
 		line := "compare " + now + " --before " + old + " throughput=1MB/s brokers=3 disk=1TB"
 		fixes := briefOfLine(t, line).Fixes
-		require.Len(t, fixes, 2, name)
+		require.Len(t, fixes, 3, name)
 		_, comment, _ := runWords(t, line+" --format md")
 		for _, fix := range fixes {
 			checkPromise(t, fix, line+" "+strings.Join(fix.Settings, " "))
 			assert.Contains(t, comment, fix.Settings[0])
 		}
 		if file == manifest {
-			assert.Equal(t, []string{"brokers=12"}, fixes[1].Settings, "some brokers of ten or eleven have four replicas")
+			assert.Equal(t, []string{"brokers=12"}, fixes[2].Settings, "some brokers of ten or eleven have four replicas")
 		}
 	}
 }

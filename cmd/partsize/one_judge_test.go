@@ -121,6 +121,14 @@ func TestAChangeHasOneVerdictInEverySpelling(t *testing.T) {
 			assert.InDelta(t, named.highest(), selected.highest(), 1, change)
 			selected.assertFollowsBrief(t)
 			if change == longer {
+				retention := strings.TrimPrefix(change, "retention=")
+				step := c.ask(t, "compare", "--with", "orders:steps=0 retention.ms="+retention)
+				for spelling, other := range map[string]judged{"--before": c.inPullRequest(t, retention), "a step": step} {
+					assertSameVerdict(t, named.Brief, other.Brief, spelling)
+					assert.InDelta(t, named.highest(), other.highest(), 2, spelling)
+				}
+			}
+			if change == longer {
 				assert.Greater(t, selected.highest(), c.percent+(factor-1)*c.ordersOnDisk-6, "the other data and the longer retention both count")
 			}
 			if change == longer && kind == "growth" {

@@ -11,9 +11,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -41,6 +43,12 @@ type Change struct {
 	before, after *side
 	resized       bool               // After has another number of brokers than the running cluster
 	requests      []provider.Request // both sides for their service; nil without one
+
+	// These are for [Change.Sides].
+	measured                    *inventory.Inventory // that of after, with today's partitions of the repartitioned topics
+	repartitioned               map[string]bool
+	brokersBefore, brokersAfter usage.Cluster          // as the files have them, without what a service makes of the disks
+	brokersMerged               []placement.BrokerSpec // brokersAfter without [Change.resizeRunning]
 }
 
 // Apply returns the cluster with each of two versions of its files. The scenario itself is the input that applies to both,
@@ -72,8 +80,10 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	kept, ignored := after.keepIgnored(before, paired.now)
 	after.removeSettings(before)
 	c.Departures = slices.Concat(c.Departures, kept, after.untieredBrokers(before))
-	after.repartition(before)
 	after.resizeVolumes(before)
+	measured := *after.Inventory
+	c.repartitioned = after.repartition(before)
+	c.measured = withCountsOf(before.Inventory, measured, c.repartitioned)
 	before.dropSettingsOfMissingTopics(after)
 	after.dropSettingsOfMissingTopics(before)
 
@@ -90,7 +100,9 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	}
 	c.Before.Topics = before.existing(c.Before, after)
 	c.After.Topics = after.existing(c.After, before)
+	c.brokersMerged = c.After.Brokers
 	c.resizeRunning()
+	c.brokersBefore, c.brokersAfter = cluster.BrokersOf(c.Before.Description), cluster.BrokersOf(c.After.Description)
 	cluster.Align(c.Before.Description, c.After.Description)
 	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
 		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
@@ -222,9 +234,10 @@ func (s *side) changesDefault(before *side, v inventory.Setting) bool {
 }
 
 // repartition removes the replicas of the topics whose partition count changes from that of the running cluster. A
-// merge would restore the partitions that they lose, and report those that they gain as not measured.
-func (s *side) repartition(before *side) {
+// merge would restore the partitions that they lose, and report those that they gain as not measured. It returns those topics.
+func (s *side) repartition(before *side) map[string]bool {
 	inv := s.Inventory
+	inv.Topics = slices.Clone(inv.Topics)
 	running := listedCountsOf(inv.Sizes)
 	changed := map[string]bool{}
 	for i := range inv.Topics {
@@ -258,6 +271,7 @@ func (s *side) repartition(before *side) {
 		}
 	}
 	inv.Sizes = without(inv.Sizes, func(size inventory.Size) bool { return changed[size.Topic] })
+	return changed
 }
 
 // dropSettingsOfMissingTopics removes the user's settings for topics that only the other side has.

@@ -81,8 +81,8 @@ func defaultTopic(d *cluster.Description) *state {
 }
 
 // ignoreLooseLimit removes the size limit of the topics that inherit one which no log directory can hold on either side. Only
-// time limits such a topic. A limit that the change sets or alters always counts. It reports whether a topic has such a limit.
-func ignoreLooseLimit(before, after *side) (found bool) {
+// time limits such a topic. A limit that the change sets or alters always counts. It returns the names of those topics.
+func ignoreLooseLimit(before, after *side) map[string]bool {
 	largest := units.Bytes(0)
 	for _, b := range slices.Concat(before.Brokers, after.Brokers) {
 		for _, dir := range b.Dirs {
@@ -93,7 +93,7 @@ func ignoreLooseLimit(before, after *side) (found bool) {
 	_, old := before.defaults.log.LocalRetention()
 	_, now := after.defaults.log.LocalRetention()
 	if largest == 0 || min(before.defaults.sizeLimit, after.defaults.sizeLimit) <= largest || old != now {
-		return false
+		return nil
 	}
 	limit, _ := after.defaults.input.KafkaValue("retention.bytes")
 	inherits := func(s *state) bool {
@@ -106,13 +106,15 @@ func ignoreLooseLimit(before, after *side) (found bool) {
 	loose := slices.DeleteFunc(slices.Concat(before.topics, after.topics), func(s *state) bool {
 		return !inherits(before.byName[s.Name]) || !inherits(after.byName[s.Name])
 	})
+	names := map[string]bool{}
 	for _, s := range loose {
+		names[s.Name] = true
 		own := *s.config
 		own.hasSizeLimit = false
 		own.sizeLimit = 0
 		s.config = &own
 	}
-	return len(loose) > 0
+	return names
 }
 
 // defaultParts describes the changes to the settings that topics inherit.

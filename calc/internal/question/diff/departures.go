@@ -18,8 +18,8 @@ func (t *Topic) isReplaced() bool {
 	return slices.ContainsFunc(t.outcomes, pullrequest.Outcome.Destroys)
 }
 
-// isRefused reports whether a tool refuses a part of the change, or certainly destroys a topic whose resource stays.
-func (r *Result) isRefused() bool {
+// IsRefused reports whether a tool refuses a part of the change, or certainly destroys a topic whose resource stays.
+func (r *Result) IsRefused() bool {
 	return slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool {
 		return isAlert(d.Outcome) && d.Outcome != pullrequest.Renamed
 	})
@@ -41,9 +41,9 @@ func (s *state) hasLowerLimit(other *state) bool {
 		s.hasSizeLimit && (!other.hasSizeLimit || s.sizeLimit < other.sizeLimit)
 }
 
-// dropUncertainSavings gives each topic that may stay as it was its old settings, unless the change makes it grow. It returns
-// the topics whose change would free space.
-func dropUncertainSavings(topics []Topic) map[string]bool {
+// dropUncertainSavings gives each topic that may stay as it was its old settings, unless the change makes it grow. It notes
+// those in unapplied, and returns the topics whose change would free space.
+func dropUncertainSavings(topics []Topic, unapplied map[string]bool) map[string]bool {
 	saving := map[string]bool{}
 	for i := range topics {
 		t := &topics[i]
@@ -56,7 +56,7 @@ func dropUncertainSavings(topics []Topic) map[string]bool {
 			saving[t.Name] = t.loss() != "" || t.after.Replication < t.before.Replication || t.after.hasLowerLimit(t.before)
 			continue
 		}
-		saving[t.Name] = true
+		saving[t.Name], unapplied[t.Name] = true, true
 		if slices.ContainsFunc(t.outcomes, mayApply) && !slices.Contains(t.outcomes, pullrequest.TieringRefused) {
 			t.written = &t.after.log
 		} else {

@@ -18,7 +18,8 @@ type Dir struct {
 	Path       string
 	Peak, Size units.Bytes
 
-	sizeAtPeak units.Bytes // 0 without autoscaling. With it, Size is the maximum.
+	sizeAtPeak units.Bytes   // 0 without autoscaling. With it, Size is the maximum.
+	lost       usage.Failure // that the peak is after
 }
 
 // share returns the usage in a unit that is fine enough to show any increase of a few kilobytes.
@@ -35,11 +36,10 @@ type Disk struct {
 	Exceeded      bool
 	// Filling names the topics that the change makes grow without end, at a known throughput.
 	Filling []string
-	// Scaled is nil unless autoscaling enlarges the disks after the change.
-	Scaled *usage.Scaled
 
 	tally
 	severalDirs bool
+	lags        bool // the change outruns autoscaling
 	// Of a change that adds brokers or volumes, stayEmpty reports that existing replicas stay off them, and reassigned that
 	// the figures are those after a reassignment.
 	stayEmpty, reassigned bool
@@ -60,7 +60,7 @@ func (d *Disk) above(dir Dir) bool {
 
 // addDisk places both sides on their brokers, if a disk size is known.
 func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress func(done, all int) bool) error {
-	old, now := brokersOf(before, after)
+	old, now := r.brokersOf(before, after)
 	l := layout{Workload: sizes, flat: map[units.Bytes]int{}}
 	oldTopics, newTopics := l.topics(before, after)
 	r.brokers, r.uncounted = now, l.uncounted
@@ -85,7 +85,12 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 		if err != nil {
 			return err
 		}
+		r.facts.Places = map[string]usage.Topic{}
+		for _, t := range slices.Backward(newTopics) { // the added partitions of a topic follow its existing ones
+			r.facts.Places[t.Name] = t
+		}
 	}
+	r.facts.Balanced = d.reassigned
 	r.oneReplicaAssumed = cluster.AssumesOneReplica(after.Description)
 
 	settled := layout{Workload: l.Settled()}
@@ -115,9 +120,6 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	d.selectDirs(oldDirs, newDirs, now, located)
 	d.Exceeded = r.exceedsLimit(d, old, now)
 	r.Disk = d
-	if err := r.followAutoscaling(after, oldPlaced, today); err != nil {
-		return placementError(err)
-	}
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, cluster.Assumed(after.Description))
 	if r.delta != nil && !today.IsFull() {
 		r.Assumed = cluster.MergeAssumptions(r.Assumed, r.delta.Assumed)
@@ -204,7 +206,7 @@ func (r *Result) existingPartitions(before *side) map[string]int {
 }
 
 // brokersOf returns the brokers of both sides. A side that does not define them has those of the other.
-func brokersOf(before, after *side) (old, now usage.Cluster) {
+func (r *Result) brokersOf(before, after *side) (old, now usage.Cluster) {
 	old = cluster.BrokersOf(before.Description)
 	now = cluster.BrokersOf(after.Description)
 	isOutside := func(t *state) bool { return !isWithin(t.Assignment, now) }
@@ -216,13 +218,7 @@ func brokersOf(before, after *side) (old, now usage.Cluster) {
 			now = now.WithDisk(disk)
 		}
 	}
-	switch {
-	case old.Disk() == 0 || before.BrokersAssumed() && len(old.Brokers) <= len(now.Brokers):
-		old.Brokers = now.Brokers
-	case now.Disk() == 0 || after.BrokersAssumed() && len(now.Brokers) <= len(old.Brokers):
-		now.Brokers = old.Brokers
-	}
-	old.Autoscaling, now.Autoscaling = policyOf(old, before, after), policyOf(now, after, before)
+	old, now = r.change.SharingBrokers(old, now)
 	return old, now
 }
 
@@ -405,11 +401,12 @@ func peaks(e *usage.Evaluation, survive usage.Failure) ([]Dir, error) {
 	var dirs []Dir
 	for i, dir := range e.Dirs {
 		id := e.Brokers[dir.Broker].ID
+		one := Dir{Broker: id, Path: dir.Path, Peak: peaks[i], Size: dir.Size}
 		if id == worst.Broker && dir.Path == worst.Path {
-			peaks[i] = max(peaks[i], worst.Peak)
+			one.Peak, one.lost = max(one.Peak, worst.Peak), worst.Failure
 		}
 		if dir.Size > 0 {
-			dirs = append(dirs, Dir{Broker: id, Path: dir.Path, Peak: peaks[i], Size: dir.Size})
+			dirs = append(dirs, one)
 		}
 	}
 	return dirs, nil

@@ -172,7 +172,7 @@ func (d *Disk) mayLackRoom(limit units.Bytes) bool {
 
 // affectsUndeclared reports whether the change can fill the disks through topics that the input does not have.
 func (r *Result) affectsUndeclared() bool {
-	if r.Unchanged+len(r.Topics) == 0 {
+	if r.Unchanged+len(r.Topics) == 0 && !r.hasUsedSpace {
 		return r.losesStorage() || r.defaultsGrow()
 	}
 	isInherited := func(s Setting) bool { return s.Key != "partitions" && s.Key != "replication.factor" }

@@ -56,7 +56,7 @@ func (t *Topic) losesLocalRecords() bool {
 // alert or a gap is all there is to say.
 // total follows the topics; it is [Result.totalParts], or nil to leave that out.
 func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
-	var failure, parts []brief.Part
+	var failure []brief.Part
 	disk := r.Disk.parts(q)
 	if r.Disk != nil && r.Disk.Exceeded {
 		failure = disk
@@ -64,6 +64,16 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	if failure != nil || r.sizeGaps != nil { // a usage that leaves out the change would read as an all-clear
 		disk = nil
 	}
+	parts := r.whatChanges(q, total)
+	if len(parts)+len(failure) == 0 {
+		return brief.Finding{}
+	}
+	parts = slices.Concat(failure, parts, disk)
+	return brief.Finding{Fact: parts[0], Also: parts[1:]}
+}
+
+// whatChanges returns the parts of [Result.finding] that are not about the disks.
+func (r *Result) whatChanges(q quote, total []brief.Part) (parts []brief.Part) {
 	for _, b := range r.brokerChanges {
 		parts = append(parts, b)
 	}
@@ -84,11 +94,7 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 	if r.isEmpty() && len(r.inputGaps) == 0 && !r.orphans() && !r.limitsMetadata() {
 		parts = append(parts, changes.Nothing{})
 	}
-	if len(parts)+len(failure) == 0 {
-		return brief.Finding{}
-	}
-	parts = slices.Concat(failure, parts, disk)
-	return brief.Finding{Fact: parts[0], Also: parts[1:]}
+	return parts
 }
 
 // isEmpty reports whether no topic and no broker changes, no step is added, and no tool departs from the files.
@@ -180,7 +186,7 @@ func (d *Disk) unknown() bool { return d.Fullest.Peak+d.Before.Peak == 0 }
 
 // subject names the log directory that decides.
 func (d *Disk) subject(q quote) changes.Dir {
-	dir := changes.Dir{Located: d.Located, Broker: d.After.Broker, Lost: d.survives}
+	dir := changes.Dir{Located: d.Located, Broker: d.After.Broker, Lost: cmp.Or(d.After.lost, d.survives)}
 	if d.severalDirs {
 		dir.Path = q(d.After.Path)
 	}

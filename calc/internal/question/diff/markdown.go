@@ -39,14 +39,22 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 		verdict = brief.UnknownWithout(first)
 	}
 	found := r.finding(code, r.totalParts())
-	lag, sizes := r.autoscalingInComment(top.Limit)
 	losses, laterLosses := r.alerts(code), r.steps.Losses(r.words())
 	if laterLosses != nil {
 		losses = append(losses, brief.PlanDeletes{})
 	}
-	headline := slices.Concat([]brief.Part{verdict}, losses, []brief.Part{lag, found.Fact}, found.Also)
+	headline := slices.Concat([]brief.Part{verdict}, losses, []brief.Part{found.Fact}, found.Also)
+	if r.ofDisks != "" {
+		headline = slices.Concat([]brief.Part{verdict}, losses, []brief.Part{brief.Text(escape.Markdown(r.ofDisks))}, r.whatChanges(code, r.totalParts()))
+	}
 	fmt.Fprintf(&m, "**%s**\n", format.SpellOut(r.words().Sentences(headline...)))
-	alerts := append(sizes, r.findings(code, headline...)...)
+	var alerts []string
+	for _, text := range r.AboutDisks {
+		if text != "" {
+			alerts = append(alerts, escape.Markdown(text))
+		}
+	}
+	alerts = append(alerts, r.findings(code, headline...)...)
 	for _, loss := range textfmt.First(laterLosses, fit.NamedLosses) {
 		alerts = append(alerts, escape.Markdown(format.SpellOut(loss)))
 	}

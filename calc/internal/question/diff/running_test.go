@@ -102,26 +102,6 @@ func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
 	checkUsage(t, []testCase{{"other data stays", pr.YAML(pool("p", "«100|110»")).On(volumes([2]units.Bytes{100, 41})), "ok; 59 → 59"}})
 }
 
-func TestScannedHotPartitionStaysHot(t *testing.T) {
-	t.Parallel()
-	var partitions []string
-	for n, bytes := range []int64{36e9, 36e7, 36e7} { // written within the last hour, in records of 1 kB
-		end := bytes / 1000
-		partitions = append(partitions, fmt.Sprintf(`{"id":%d,"leader":%[1]d,"replicas":[%[1]d],"isr":[%[1]d],"readings":[[1791900590000,0,%[4]d,%[4]d,%[4]d000],[1791900600000,0,%[2]d,%[2]d,%[3]d]],`+
-			`"max_timestamp":[%[5]d,1791900600000],"lookups":[[0,0,1791897000000]],"logs":[{"broker":%[1]d,"bytes":%[3]d}]}`, n, end, bytes, end-end/360, end-1))
-	}
-	var brokers []string
-	for id := range 3 {
-		brokers = append(brokers, fmt.Sprintf(`{"id":%d,"state":"running","log_dirs":[{"path":"/d"}]}`, id))
-	}
-	snapshot := fmt.Sprintf(`{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"brokers":[%s],"topics":[{"name":"a","partition_count":3,"config":{"retention.ms":"3600000"},"partitions":[%s]}]}`,
-		strings.Join(brokers, ","), strings.Join(partitions, ","))
-	in := pr.YAML(pr.Topic("a", "«3|6»", 1, "retention.ms: «3600000|14400000»")).With("disk=120GiB").On(snapshot)
-	assert.Contains(t, facts(compare(t, in, nil)), "a:skew=even")
-	_, b := compare(t, in.With("a:skew=even"), nil)
-	assert.Equal(t, brief.OK, b.Status)
-}
-
 func TestGrowthThatNoFigureShows(t *testing.T) {
 	t.Parallel()
 	brokers := func(config string) pr.Input { return pr.YAML(pr.Kafka("100Gi", config)) }

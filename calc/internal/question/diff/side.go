@@ -35,8 +35,6 @@ type state struct {
 	// hasOwnThroughput reports whether a file specifies the throughput.
 	hasOwnThroughput bool
 	was              *state // the topic before the change; nil on the old side, and for a new topic
-	// todaysWeights are the relative throughputs of the topic's partitions today, or nil if nothing shows that they differ.
-	todaysWeights []int64
 
 	simulation
 	measured []units.Bytes // the current size of each partition; nil if unknown
@@ -104,7 +102,6 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 		_, measuredRate := cluster.OriginOf(c.Description, &t, "topic.produce")
 		for n := range max(t.Count, 1) {
 			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != ""}
-			one.todaysWeights = cluster.MeasuredWeights(c.Description, &t)
 			if t.Count > 1 {
 				one.Name = fmt.Sprintf("%s-%d", t.Name, n+1)
 				one.Count = 1
@@ -179,9 +176,6 @@ func shareThroughput(before, after *state) {
 	if !before.HasThroughput() {
 		from, to = after, before
 	}
-	if before.Skew.Kind == cluster.Weights && before.Partitions != after.Partitions {
-		after.todaysWeights = before.Skew.Weights // see [Result.tryHotPartitions]
-	}
 	if !from.HasThroughput() || to.HasThroughput() && (to.hasOwnThroughput || from.measured == nil) {
 		return
 	}
@@ -202,9 +196,6 @@ func shareMeasured(before, after *state) {
 		return
 	}
 	after.measured = before.measured
-	if after.todaysWeights == nil {
-		after.todaysWeights = before.todaysWeights
-	}
 	if after.Partitions < before.Partitions {
 		var sum units.Bytes
 		for _, size := range before.measured {

@@ -26,7 +26,7 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 		now = append(now, t.after)
 	}
 	if len(before.Changes)+len(after.Changes) > 0 {
-		r.Warnings = append(r.Warnings, `no figure includes the steps of a cluster description; "partsize cluster" simulates them`)
+		r.Warnings = append(r.Warnings, "the sizes of the topics leave out the steps of the cluster description")
 	}
 
 	var states []*state

@@ -90,7 +90,7 @@ func (t *Topic) logAfter() sim.LogConfig { return *cmp.Or(t.written, &t.after.lo
 
 // defaultsLoss is the loss of a topic that uses the defaults, if the files declare no topic that shows it.
 func (r *Result) defaultsLoss() string {
-	if r.Unchanged+len(r.Topics) > 0 && !r.change.Undeclared || r.some(func(t *Topic) bool { return t.loss() != "" }) {
+	if r.Unchanged+len(r.Topics) > 0 && !r.change.Undeclared && !r.hasUsedSpace || r.some(func(t *Topic) bool { return t.loss() != "" }) {
 		return ""
 	}
 	return r.defaults.loss()
@@ -210,7 +210,7 @@ func (r *Result) notes() (notes []string) {
 			notes = append(notes, note.text)
 		}
 	}
-	if r.looseLimit {
+	if len(r.facts.LooseLimit) > 0 {
 		notes = append(notes, "The brokers' retention.bytes is larger than a disk, so it does not count as a size limit.")
 	}
 	if r.Disk != nil && r.Disk.unknown() {

@@ -1,0 +1,153 @@
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/units"
+	"github.com/partsize/partsize/cmd/internal/testsize"
+)
+
+// This file has a pull request and a step as further spellings of a change.
+
+// assertSameVerdict checks that a spelling has the status, the level and the date of the reference.
+func assertSameVerdict(t *testing.T, want, got answer.Brief, spelling string) {
+	t.Helper()
+	days := func(b answer.Brief) float64 {
+		if !b.Full.IsKnown || b.Full.At == units.Never {
+			return 2 * aboutAYear
+		}
+		return float64(b.Full.At) / float64(units.Day)
+	}
+	seen := fmt.Sprintf("%s\n%s\n%s", spelling, got.Headline, want.Headline)
+	assert.Equal(t, want.Status, got.Status, seen)
+	assert.True(t, isSameDate(days(want), days(got)), "full after %.1f days, not %.1f: %s", days(got), days(want), seen)
+}
+
+// inPullRequest asks about the cluster's table with another retention for orders.
+func (c sharedDisks) inPullRequest(t *testing.T, retention string) judged {
+	t.Helper()
+	table, err := os.ReadFile(c.input[0])
+	require.NoError(t, err)
+	changed := strings.Replace(string(table), fmt.Sprintf(",%dd", c.days), ","+retention, 1)
+	return judge(t, slices.Concat([]string{"compare", filepath.Join(tree(t, "new.csv", changed), "new.csv"), "--before"}, c.input)...)
+}
+
+// brokerConfigs returns the arguments of a pull request that changes the brokers' default retention.
+func brokerConfigs(t *testing.T, fromDays, toDays float64) []string {
+	t.Helper()
+	file := func(days float64) string {
+		return filepath.Join(tree(t, "server.properties", fmt.Sprintf("log.retention.ms=%.0f\n", days*float64(units.Day))), "server.properties")
+	}
+	return []string{file(toDays), "--before", file(fromDays)}
+}
+
+// checkSpellings checks that a longer retention for all topics has one verdict as a setting, as a step, and in a pull request.
+func (c crossed) checkSpellings(t *testing.T) {
+	if c.days == 0 {
+		return
+	}
+	longer := fmt.Sprintf("retention.ms=%gd", 1.5*c.days)
+	want := c.ask(t, "compare", "--with", longer)
+	if !want.isAnswered() {
+		return
+	}
+	step := c.ask(t, "compare", "--with", "steps=0 "+longer)
+	assertSameVerdict(t, want.Brief, step.Brief, step.command)
+	args := slices.Concat([]string{"compare"}, brokerConfigs(t, c.days, 1.5*c.days), c.arguments("retention"))
+	if review := judge(t, args...).Brief; want.Status == answer.StatusFails {
+		assertSameVerdict(t, want.Brief, review, strings.Join(args, " "))
+	} else if want.Status != answer.StatusOK { // it may also ask for the topics that its files do not declare
+		assert.NotEqual(t, answer.StatusOK, review.Status, "%s\n%s", args, want)
+	}
+}
+
+// A cut makes room for a new topic only if the used space follows it. Otherwise the disks need the sum of both.
+func TestGuardsTheBoundHoldsInEverySpelling(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(1, 4)) {
+		r := rand.New(rand.NewPCG(seed, 223))
+		for status, used := range map[string]int{answer.StatusUnknown: 62 + r.IntN(10), answer.StatusOK: 20 + r.IntN(20)} {
+			today := strings.Fields(fmt.Sprintf("brokers=6 disk=2TB replicas=3 disk.used=%d%% today=steady-state", used))
+			const added = "fraud:throughput=333GB/day fraud:partitions=24 fraud:retention=3d" // 25 % of each disk
+			topics := tree(t, "topics.csv", "topic,partitions,replicas,throughput,retention\nfraud,24,3,333GB/day,3d\n")
+			configs := brokerConfigs(t, 7, 3)
+			for _, args := range [][]string{
+				slices.Concat(today, strings.Fields("retention=7d --with retention=3d "+added)),
+				slices.Concat(today, strings.Fields("retention=7d --with "+added), []string{"steps=0 retention.ms=3d"}),
+				slices.Concat([]string{filepath.Join(topics, "topics.csv")}, configs, today),
+			} {
+				b := judge(t, append([]string{"compare"}, args...)...).Brief
+				assert.Equal(t, status, b.Status, "%s\n%s", args, b.Headline)
+			}
+		}
+	}
+}
+
+// Twice the retention keeps twice the data and twice its growth: 2 × (1 TB + 3.2 GB × days) is 4 TB after 312 days.
+func TestGuardsAStepChangesTheGrowthFromItsDayOn(t *testing.T) {
+	t.Parallel()
+	today := strings.Fields("compare brokers=6 disk=4TB replicas=3 disk.used=25% retention=7d disk.growth=3.2GB/day --with")
+	for steps, days := range map[string]float64{"1d retention.ms=14d": 312, "200d retention.ms=14d": 312, "340d retention.ms=14d": 346} {
+		b := judge(t, append(slices.Clip(today), "steps="+steps)...).Brief
+		assert.Equal(t, answer.StatusFails, b.Status, steps)
+		assert.InDelta(t, days, float64(b.Full.At)/float64(units.Day), 6, steps)
+	}
+	assert.NotEqual(t, answer.StatusFails, judge(t, append(today, "steps=1d retention.ms=8d")...).Brief.Status)
+}
+
+func TestTheConfigsOfAStepApplyTogether(t *testing.T) {
+	t.Parallel()
+	const off, deletes = `"remote.storage.enable":"false"`, `"remote.log.delete.on.disable":"true"`
+	for configs, want := range map[string]int{off + "," + deletes: exitDone, deletes + "," + off: exitDone, off: exitBad} {
+		description := `{"format":"partsize-cluster/1","brokers":[{"count":6,"log.dirs":"/data","size":"4TB"}],"topics":[{"name":"audit","partitions":24,
+			"replication.factor":3,"produce":"5MB/s","settings":{"retention.ms":"7d","remote.storage.enable":"true","local.retention.ms":"1d"}}],
+			"steps":[{"at":"30d","topic":"audit","settings":{` + configs + `}}]}`
+		exit, _, stderr := runIn(t, "cluster", filepath.Join(tree(t, "steps.json", description), "steps.json"))
+		assert.Equal(t, want, exit, "%s\n%s", configs, stderr)
+	}
+}
+
+func TestGuardsADoubtAboutTodayStopsOnlyAPullRequestThatAddsToTheDisks(t *testing.T) {
+	t.Parallel()
+	table := func(orders string) string {
+		text := "topic,partitions,replicas,throughput,retention\norders,24,3,5MB/s," + orders + "\nclicks,24,3,5MB/s,1d\n"
+		return filepath.Join(tree(t, "topics.csv", text), "topics.csv")
+	}
+	for doubt, isOpen := range map[string]bool{
+		"disk.used=50%": true, "disk.used=50% today=steady-state": false,
+		"orders:topic.size=3888GB clicks:topic.size=1296GB today=steady-state clicks:oldest.record=20d": true,
+		"orders:topic.size=3888GB clicks:topic.size=1296GB today=steady-state clicks:oldest.record=1d":  false,
+	} {
+		for retention, raises := range map[string]bool{"5d": true, "3d": false, "2d": false} {
+			args := slices.Concat([]string{"compare", table(retention), "--before", table("3d"), "brokers=6", "disk=2TB"}, strings.Fields(doubt))
+			want := answer.StatusOK
+			if isOpen && raises {
+				want = answer.StatusUnknown
+			}
+			b := judge(t, args...).Brief
+			assert.Equal(t, want, b.Status, "%s %s: %s", retention, doubt, b.Headline)
+			assert.Equal(t, isOpen, len(b.Gaps) > 0, "the doubt is shown: %s %s", retention, doubt)
+		}
+	}
+}
+
+func TestUnexplainedSpaceIsNoTopicOfAPullRequest(t *testing.T) {
+	t.Parallel()
+	args := slices.Concat([]string{"compare"}, brokerConfigs(t, 7, 3), strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=50% today=steady-state"))
+	assert.True(t, judge(t, args...).Deletes)
+	for _, format := range []string{"text", "md", "json"} {
+		_, out, _ := runIn(t, append(slices.Clip(args), "--format", format)...)
+		assert.Contains(t, plainSpaces(out), "topics that use the defaults", format)
+		assert.NotRegexp(t, "records of `?topic\\b|Topic `?topic\\b|1 topic\\b|\"name\": \"topic\"", plainSpaces(out), format)
+	}
+}
