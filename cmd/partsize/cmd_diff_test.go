@@ -300,7 +300,7 @@ func TestDiffKeepsTheAssignment(t *testing.T) {
 
 	r = diff(manifest("a", 2, 2, "retention.bytes=42949672960"))
 	assert.Equal(t, exitFinding, r.exit, "a broker other than the fullest goes above")
-	assert.Contains(t, r.Headline, "Broker 2 goes from 22 % to 82 %")
+	assert.Contains(t, r.Headline, "broker 2 needs 82 % of its disk. The fullest is broker 1")
 
 	r = diff(manifest("a", 3, 2, tenGiB))
 	assert.Equal(t, exitFinding, r.exit, "the added partition may be placed on broker 1")
