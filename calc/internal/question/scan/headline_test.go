@@ -102,3 +102,19 @@ func TestWhatIfIsLabelledInEveryFormat(t *testing.T) {
 	}
 	assert.Empty(t, newCluster(1, 1, 0).add(topic{name: "t", rate: 1e5, age: day}).scan(t, "disk=2TiB").WhatIf, "it completes the input")
 }
+
+func TestSteadyTopicIsNotBlamedForAGrowth(t *testing.T) {
+	t.Parallel()
+	verdict := func(of topic) string {
+		of.name, of.rate = "orders", 1e5 // without a history, the forecast has a wide margin
+		c := newCluster(1, 1, 66e9).add(of)
+		a, err := answer.Ask(t.Context(), load([]inventory.Source{c.file()}), answer.Scan{})
+		require.NoError(t, err)
+		return a.Brief().Headline + " " + a.Brief().Cause
+	}
+	steady := verdict(topic{age: 7 * day})
+	assert.Contains(t, steady, "may fill up")
+	assert.Contains(t, steady, "No topic is growing")
+	assert.NotContains(t, steady, "orders is growing")
+	assert.Contains(t, verdict(topic{age: 5 * day, young: true, config: "retention.ms=30d"}), "orders is growing")
+}
