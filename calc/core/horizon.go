@@ -20,6 +20,19 @@ func (s Scenario) SteadyHorizon() (needed units.Millis, ok bool) {
 	return s.steadyAfter, s.steadyAfter != units.Never
 }
 
+// EmptiedAfter returns a time by which retention has deleted all local records of a log that starts with some, and receives no more. It
+// is [units.Never] for any other log.
+func (s Scenario) EmptiedAfter() units.Millis {
+	retention, _ := s.log.LocalRetention()
+	hasRecords := s.work.backlog.calls > 0 || s.work.history.bytes > 0 || s.site().Stored != nil && s.largestStored().Bytes > 0
+	isIdle := s.work.finalByteRate().Zero() && s.lastChange() <= s.work.backlog.end
+	if !hasRecords || !isIdle || !s.log.Delete || retention < 0 {
+		return units.Never
+	}
+	wait := intmath.Add(s.broker.InitialTaskDelay, intmath.Add(s.broker.RetentionCheckInterval, s.log.FileDeleteDelayMs))
+	return intmath.Add(intmath.Add(s.work.backlog.end, wait), intmath.Add(retention, s.MostAhead()))
+}
+
 // scenario resolves the settings. Without a given horizon, it uses the first of the automatic horizons that stays within
 // the limits of the simulation.
 func (r *resolver) scenario() Scenario {
@@ -122,6 +135,7 @@ func (s *Scenario) automaticHorizons(settles units.Millis) []units.Millis {
 	if stored := s.storedSettlesBy(); stored > settles || settles == units.Never && stored > local { // today's data takes longer than the new records
 		try(stored)
 	}
+	try(s.EmptiedAfter())
 	try(settles)
 	full := s.timeToFillDisk()
 	if full < settles && full >= local { // a disk that would fill only after the steady state never fills

@@ -33,7 +33,7 @@ func Assumptions(a *core.Answer) []core.Assumption {
 
 // measuredAssumptions returns the assumption behind an inferred throughput.
 func measuredAssumptions(a *core.Answer) []core.Assumption {
-	if s := Placed(a).Measured; s.Applies() && s.Source == measured.FromSize && s.Bytes > 0 {
+	if s := Placed(a).Measured; s.Applies() && s.Source == measured.FromSize && s.Bytes > 0 && !s.IsSettled {
 		assumed := core.Assumption{Key: "oldest.record", Why: measured.SteadyState}
 		if age := s.SteadyAge(); !limit.IsForever(age) { // without a roll time, a log below one segment can have any age
 			assumed.Value = age.Text()

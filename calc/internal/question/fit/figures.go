@@ -104,7 +104,11 @@ func (t *Topic) addStay(table *layout.Table) {
 func chart(a *core.Answer, sizeUnits format.Units) string {
 	const rows, columns = 3, 56
 	until, peak := a.Timeline.Until(), a.Timeline.Peak().Allocated
-	if needed, settles := a.Scenario.SteadyHorizon(); settles && needed < until/2 {
+	needed, settles := a.Scenario.SteadyHorizon()
+	if emptied := a.Scenario.EmptiedAfter(); emptied != units.Never {
+		needed = emptied
+	}
+	if settles && needed < until/2 {
 		until = max(2*needed/units.Hour*units.Hour, units.Hour)
 	}
 	if peak.Bytes == 0 || a.Timeline.Err() != nil {

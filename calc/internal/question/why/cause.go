@@ -21,6 +21,9 @@ func (t *Topic) Cause() []brief.Part {
 	if growth := t.endlessGrowth(); growth != nil {
 		return slices.Concat([]brief.Part{growth.Fault}, growth.Fault.Describe(brief.Words{Units: t.Units}).More, Freed(t.Simulated))
 	}
+	if emptied, isEmptied := t.emptiedBy(); isEmptied && t.hasDisk() { // otherwise the headline says it
+		return []brief.Part{emptied}
+	}
 	return append(t.peakCause(), Freed(t.Simulated)...)
 }
 
@@ -79,6 +82,8 @@ func (t *Topic) peakCause() []brief.Part {
 	top := explain.MainCause(t.SizeCauses()[0])
 	switch {
 	case top.Bytes > retained && t.mostSize() > 0: // the peak is the measured data, which has its own finding
+		return nil
+	case top.Kind == outcome.LateFirstCheck && t.size() != nil: // the peak is the measured data, which was not written in the simulation
 		return nil
 	case top.Bytes > retained:
 		return []brief.Part{top}

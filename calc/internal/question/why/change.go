@@ -46,9 +46,15 @@ func differ[T ~int64](a, b T, parts T) bool { return max(a, b)-min(a, b) > max(a
 func simulatedChange(before, after *Topic, freed brief.FreesNow) *Finding {
 	old, now := before.simulatedPeak(), after.simulatedPeak()
 	growing := old.Growth != explain.Settled || now.Growth != explain.Settled
+	emptied, isEmptied := after.emptiedBy()
 	switch {
 	case after.Worst.Size > 0:
 		return after.verdict()
+	case isEmptied && 0 < freed.Bytes && freed.Bytes < freed.Today:
+		emptied.Size = 0
+		return &Finding{Headline: brief.Finding{Fact: freed, Then: emptied}, Subject: Size}
+	case isEmptied && freed.Bytes == 0:
+		return headlineOnly(Size, emptied)
 	case freed.Bytes > 0:
 		return freesSpace(old, now, freed)
 	case old.Growth == explain.Endless && now.Growth == explain.Settled && !before.AssumesKeys():

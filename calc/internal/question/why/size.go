@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -122,13 +123,13 @@ func (t *Topic) peakAsMeasured(a *core.Answer) units.Bytes {
 func (t *Topic) young() *Finding {
 	s := t.sizeAlone()
 	ages, expires := t.ages()
-	if !s.Applies() || s.Source != measured.FromSize || !expires || t.hasDisk() || t.isSet("measured.retention.ms") || t.growth() != explain.Settled {
+	if !s.Applies() || s.Source != measured.FromSize || s.IsSettled || !expires || t.hasDisk() || t.isSet("measured.retention.ms") || t.growth() != explain.Settled {
 		return nil
 	}
 	if slices.Max(s.Sizes) <= t.Log.SegmentBytes && t.isSet(ages.Key) && ages.Retention < ages.Segment {
 		return headlineOnly(Age, explain.InActive{Measured: t.measuredSize(), Retention: ages.Retention, Roll: t.roll()})
 	}
-	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
+	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size"), IsTiered: ages.Local}
 	for _, age := range slices.Compact([]units.Millis{remedy.RoundTime(ages.Retention / 168), remedy.RoundTime(ages.Retention / 7), remedy.RoundTime(ages.Retention / 2)}) {
 		scenario, ok := infer.At(t.scenario().Input(), measured.Over(s.Bytes, age))
 		if !ok || age < units.Minute || infer.Events(scenario) > remedy.QuickEvents {
@@ -197,6 +198,23 @@ func (t *Topic) peak() *Finding {
 		return &Finding{Headline: t.Verdict, Subject: Disk}
 	}
 	return t.ifKeysUnique(headlineOnly(Size, t.simulatedPeak()))
+}
+
+// emptiedBy returns how retention empties a measured topic that receives no records, or false if it does not.
+func (t *Topic) emptiedBy() (explain.Emptied, bool) {
+	ages, expires := t.ages()
+	if t.size() == nil || t.scenario().EmptiedAfter() == units.Never || !expires || ages.Idle {
+		return explain.Emptied{}, false
+	}
+	return explain.Emptied{Size: t.measuredSize(), Within: intmath.Add(ages.Retention, t.delay()), IsTiered: ages.Local}, true
+}
+
+// emptied answers for such a topic. Its peak is only the measured size.
+func (t *Topic) emptied() *Finding {
+	if fact, isEmptied := t.emptiedBy(); isEmptied {
+		return headlineOnly(Size, fact)
+	}
+	return nil
 }
 
 // purged answers for a topic whose application deletes its records.

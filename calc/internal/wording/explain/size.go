@@ -161,6 +161,7 @@ type Young struct {
 	Ages         []AtAge // ascending
 	Steady       units.Bytes
 	PerPartition bool
+	IsTiered     bool // Retention is the local one
 }
 
 // Phrase returns both cases.
@@ -179,11 +180,17 @@ func (y Young) Explain(w brief.Words) Explanation {
 		ages = append(ages, cell(w, at.Age))
 		peaks = append(peaks, cell(w, at.Peak))
 	}
+	cause := w.Say("records stay for their retention of %s, even after they were consumed", y.Retention)
+	shrink := CompareWith("retention.ms=TIME", "to shrink it", effect.Effect{Loss: effect.Retained})
+	if y.IsTiered {
+		cause = w.Say("records stay on the brokers for %s, even after they were uploaded", y.Retention)
+		shrink = CompareWith("local.retention.ms=TIME", "to keep less on the brokers", effect.Effect{})
+	}
 	return Explanation{
-		Causes:  []brief.Part{w.Say("records stay for their retention of %s, even after they were consumed", y.Retention)},
+		Causes:  []brief.Part{cause},
 		Figures: [][]string{append(ages, "steady state"), append(peaks, cell(w, y.Steady))}, Columns: true,
 		Add:  []brief.Step{{Type: "oldest.record=AGE", For: TellsAge}},
-		Next: []brief.Step{CompareWith("retention.ms=TIME", "to shrink it", effect.Effect{Loss: effect.Retained})},
+		Next: []brief.Step{shrink},
 	}
 }
 
