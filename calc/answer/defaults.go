@@ -9,8 +9,9 @@ import (
 )
 
 // addDefaults lists the defaults that the line below the headline shows for a single topic. A broker config shows the defaults that
-// apply, and the questions about all topics of some files list their own.
+// apply, and the questions about all topics of some files list their own. It also explains the defaults of a service that follow from the input.
 func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
+	a.addServiceConditions(d, s)
 	solvesRetention := a.solvesFor(sizing.Retention)
 	if len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
 		return

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -159,11 +160,17 @@ func (t *TopicChange) changesCounts() bool {
 	return false
 }
 
-// leavesToService reports whether a change turns off tiered storage at a service that has its own rule for that, and then adds that rule.
-// Neither Kafka's command nor its undo works there.
+// leavesToService reports whether a change turns off tiered storage, or changes the retention time, at a service that has its own rule for
+// that, and then adds that rule. Neither Kafka's command nor its undo works there.
 func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
 	const tiering = "remote.storage.enable"
 	offer := s.in.Offer()
+	isRetention := func(changed export.Setting) bool { return changed.Key == "retention.ms" }
+	if s.in.OneRetention() != nil && slices.ContainsFunc(t.Diff(t.Before).Settings, isRetention) {
+		e.fail(fmt.Sprintf("The change is not exported, because this plan of %s has one retention time for all topics. "+
+			"Set it on the instance. A shorter one deletes the older records of every topic.", offer.Name))
+		return true
+	}
 	if offer == nil || !isOn(t.Before, tiering) || isOn(t.After, tiering) {
 		return false
 	}

@@ -264,7 +264,7 @@ func TestAChangeOfAnInstanceStartsFromItsUsedSpace(t *testing.T) {
 	t.Parallel()
 	brief := func(used string) answer.Brief {
 		today := answer.Load(answer.Input{Service: "apsaramq", Settings: pairs("disk=1TB disk.used=" + used)})
-		added := pairs("new:throughput=0.4MB/s new:retention=1d new:partitions=3") // 104 GB, and up to 10 GB in its active segments
+		added := pairs("new:throughput=0.2MB/s new:retention=1d new:partitions=3") // 52 GB a day, and up to 10 GB in its active segments
 		a, err := answer.CompareClusters(context.Background(), today, today.With(nil, added...))
 		require.NoError(t, err)
 		return a.Brief()
@@ -272,8 +272,9 @@ func TestAChangeOfAnInstanceStartsFromItsUsedSpace(t *testing.T) {
 	assert.Contains(t, brief("80%").Headline, "can delete unexpired records")
 	roomy := brief("30%")
 	assert.NotEqual(t, "fails", roomy.Status)
-	// Before the daily cleanup, the existing data has half a day more than today (43 GB), and the new topic a whole day (104 GB).
-	assert.InDelta(t, 300e9+43e9+2*104e9+10e9, float64(roomy.Bars[0].Peak), 15e9)
+	// Before the daily cleanup, the existing data has half a day more than today (43 GB), and the new topic a whole day more than the
+	// instance's 3 days.
+	assert.InDelta(t, 300e9+43e9+4*52e9+10e9, float64(roomy.Bars[0].Peak), 15e9)
 }
 
 func TestAddedBrokersInAPullRequestLeaveTodaysDate(t *testing.T) {

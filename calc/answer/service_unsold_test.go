@@ -35,7 +35,11 @@ func TestHuaweiHasItsLimitsInEveryQuestion(t *testing.T) {
 		"retention=45d": "retention=45d cleanup.policy=compact keys=1000",
 	} {
 		for _, q := range []answer.Question{answer.Service{ID: "huawei"}, answer.Cluster{AnswerOnly: true}, answer.Partition{}, answer.Size{AnswerOnly: true}} {
-			assert.Equal(t, brief.Fails, ask(t, loadOnService("huawei", topic+unsold), q).Brief().Status, "%s in %T", unsold, q)
+			want := brief.Unknown // only one API states the limits of a topic
+			if strings.HasPrefix(unsold, "brokers=") {
+				want = brief.Fails
+			}
+			assert.Equal(t, want, ask(t, loadOnService("huawei", topic+unsold), q).Brief().Status, "%s in %T", unsold, q)
 			assert.NotEqual(t, brief.Fails, ask(t, loadOnService("huawei", topic+sold), q).Brief().Status, "%s in %T", sold, q)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 var (
 	apsaraDeleted  = Source{Title: "Alibaba Cloud: When are old messages deleted from ApsaraMQ for Kafka?", URL: "https://www.alibabacloud.com/help/faq-detail/154480.htm", Read: ReadOn, Confidence: ExcerptRead}
 	apsaraKept     = Source{Title: "Alibaba Cloud: Why is an expired message retained?", URL: "https://www.alibabacloud.com/help/en/apsaramq-for-kafka/why-is-an-expired-message-retained", Read: ReadOn, Confidence: ExcerptRead}
+	apsaraLevels   = Source{Title: "Alibaba Cloud: Message retention period for Kafka instances", URL: "https://www.alibabacloud.com/help/ko/apsaramq-for-kafka/cloud-message-queue-for-kafka/support/configure-message-retention-periods-for-kafka-instances", Edition: "2026-11-23", Read: "2027-01-09", Confidence: ExcerptRead}
 	apsaraEditions = Source{Title: "Alibaba Cloud: How to select an instance edition", URL: "https://www.alibabacloud.com/help/en/apsaramq-for-kafka/cloud-message-queue-for-kafka/support/how-to-select-an-instance-edition", Read: readLater, Confidence: ExcerptRead}
 )
 
@@ -41,6 +42,9 @@ var apsaraMQ = Service{
 		{ID: "serverless.retention.ms", Says: "Retention must be between 1 and 365 days.", Plans: []string{"serverless"}, Effect: Refused,
 			Bound: &Bound{Key: "retention.ms", Least: int64(units.Day), Most: int64(365 * units.Day)}, Source: apsaraEditions,
 			Pass: "retention.ms=365d", Break: "retention.ms=366d"},
+		{ID: "retention.shared", Says: "The instance has one retention time for all topics, so Partsize applies the longest.", Plans: []string{"cloud-storage"}, Effect: Refused,
+			Fixed: &Fixed{Key: "retention.ms", Shared: true}, Source: apsaraLevels,
+			Pass: "topic.count=2 was:retention.ms=3d retention.ms=2d", Break: "topic.count=2 was:retention.ms=3d retention.ms=3d topic-1:retention.ms=2d"},
 		{ID: "local.edition", Says: "Local storage requires the Professional Edition.", Plans: []string{"local-storage"}, Effect: Refused,
 			Bound: &Bound{Key: "edition", Least: noLeast, Most: noMost, OneOf: []string{"professional"}}, Source: apsaraEditions,
 			Pass: "edition=professional", Break: "edition=standard"},

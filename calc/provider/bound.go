@@ -45,6 +45,11 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	switch rule.Effect {
 	case Advised:
 		above, below = "%s is above the recommended maximum of %s on %s.", "%s is below the recommended minimum of %s on %s."
+	case Unconfirmed:
+		above, below = "%s is above the presumed maximum of %s on %s.", "%s is below the presumed minimum of %s on %s."
+		if b.Key == "disk" { // a solved size has no short form
+			name = fmt.Sprintf("A disk of %s", r.sizeUp(units.Bytes(n)))
+		}
 	case Noted: // the service accepts more, and bills the excess
 		above = "%s is above the allowance of %s on %s."
 	}
@@ -80,6 +85,10 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	case n < b.Least:
 		v.Sentence = compare(below, b.Least)
 		nearest = b.Least
+	case Sale{Counts: b.Counts}.Next(0, n) != n:
+		v.Sentence = fmt.Sprintf("%s is not available on %s.", name, r.who())
+		v.explain(rule.Says)
+		nearest = Sale{Counts: b.Counts}.Next(0, n)
 	case b.Step > 1 && n%b.Step != 0: // Step is 0 in a bound that allows any value in its range
 		v.Sentence = fmt.Sprintf("%s must be a multiple of %s on %s.", name, show(a.kind, b.Step), r.who())
 		nearest = (n/b.Step + 1) * b.Step // round up: with whole hours, 90 min becomes 2 h

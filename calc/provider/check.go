@@ -23,6 +23,8 @@ type Verdict struct {
 	Source Source // of the rule
 	// Missing lists the keys to ask for if Effect is [Unknown].
 	Missing []string
+	// IsOfToday marks a note on a value that exceeds a limit, but that the cluster already has.
+	IsOfToday bool `json:"-"`
 
 	statement, threshold, details string // see [Verdict.Parts]
 
@@ -233,7 +235,7 @@ func (r *Request) attribute(v *Verdict, rule *Rule, kind string) {
 	if v.Effect == Blocked || rule.Ladder == nil && v.Effect.Breach() {
 		v.Error = rule.Error
 	}
-	if rule.Source.Confidence == Unverified && v.Effect < Accepted {
+	if rule.Source.Confidence == Unverified && v.Effect < Accepted && !v.IsOfToday {
 		v.explain("This rule is unverified: " + rule.Doubt + ".")
 	}
 }
@@ -277,14 +279,19 @@ func (r *Request) single(rule *Rule, t *Topic) *Verdict {
 	case rule.key() == "traffic.broker":
 		return r.brokerWrites(rule)
 	case rule.key() == "brokers" && rule.Bound != nil && (rule.Bound.Step > 0 || rule.Bound.Quota != ""):
-		return r.brokerCount(rule)
+		return r.unlessOfToday(rule, t, r.brokerCount(rule))
 	case rule.Bound != nil:
+		var note *Verdict
 		for _, stage := range r.stages(t) {
-			if v := r.bound(rule, stage); v != nil {
+			if v := r.unlessOfToday(rule, stage, r.bound(rule, stage)); v != nil && !v.IsOfToday {
 				return v
+			} else if v != nil {
+				note = v // a later stage may still set another value
 			}
 		}
-		return nil
+		return note
+	case rule.isShared():
+		return r.cutAlone(t)
 	case rule.Tier != nil:
 		return r.tier(rule, t)
 	case rule.Editable != nil:

@@ -41,7 +41,7 @@ var confluentCloud = Service{
 				"retention.bytes", "retention.ms", "segment.bytes", "segment.ms",
 			}, Source: confluentEditable,
 			Pass: "segment.ms=1d compression.type=producer", Break: "compression.type=zstd"},
-		{ID: "freight.cleanup.policy", Says: "A Freight cluster does not compact topics.", Plans: []string{"freight"}, Effect: Refused,
+		{ID: "freight.cleanup.policy", Says: "A Freight cluster does not compact topics.", Plans: []string{"freight"}, Effect: Unconfirmed,
 			Bound: &Bound{Key: "cleanup.policy", Least: noLeast, Most: noMost, Without: "compact"}, Source: confluentFreight,
 			Doubt: "only some versions of the page state this limit", Pass: "cleanup.policy=delete", Break: "cleanup.policy=compact"},
 		{ID: "basic.max.message.bytes", Says: "The maximum max.message.bytes is 8 MiB.", Plans: []string{"basic"}, Effect: Refused, Error: "PolicyViolationException",

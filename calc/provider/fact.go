@@ -33,6 +33,7 @@ var facts = []Fact{
 	{"stored.total", "stored data before replication", core.KindSize, true},
 	{"stored.unit", "stored data per unit", core.KindSize, true},
 	{"segment.fill", "the time to fill a segment", core.KindDuration, false},
+	{"disk.total", "the size of all disks", core.KindSize, true},
 	{"disk.vcpu", "the disk size per vCPU", core.KindSize, true},
 }
 
@@ -123,6 +124,9 @@ func (r *Request) fact(t *Topic, key string) (n int64, known bool) {
 	case "stored.partition":
 		b, _, ok := r.occupied(t) // the peak size of one replica
 		return int64(b), ok
+	case "disk.total":
+		disk, _ := r.option("disk") // 0 without one
+		return intmath.Mul(disk, r.brokers()), true
 	case "disk.vcpu":
 		disk, ok := r.option("disk")
 		vcpus, also := r.option("vcpus")

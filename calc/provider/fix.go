@@ -110,8 +110,10 @@ func (r *Request) Apply(f Fix) error {
 	for _, key := range f.Unset {
 		edit(key, func(t *Topic, key string) error { t.unset(key); return nil })
 	}
+	old := r.shared
+	reachesAll := r.ShareRetention() != old
 	for i := range r.Topics {
-		if t := &r.Topics[i]; changed[i] {
+		if t := &r.Topics[i]; changed[i] || reachesAll {
 			if t.memo != nil { // only the topics of a running check have this cache
 				t.memo = &memo{} // forget the parsed settings, which copies of the request still use
 			}
@@ -144,7 +146,7 @@ func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 			if slices.ContainsFunc(v.Fixes, func(g Fix) bool { return g.Key == f.Key }) {
 				continue // the first value that works is the closest
 			}
-			if f, ok := trial.verify(f, mostRepairs); ok {
+			if f, ok := trial.verify(f, mostRepairs); ok && !(f.Loses && v.Effect == Unconfirmed) { // that limit may not exist
 				v.Fixes = append(v.Fixes, f)
 			}
 		}
@@ -281,7 +283,7 @@ func (t *trial) caused(v Verdict) bool {
 	// A new finding rules the fix out if it is a violation, or could be one once its input is known (decisive). Milder findings do so
 	// only if they are at least as severe as the one under test, and a note never does.
 	asSevere := v.Effect < Noted && v.Effect <= t.finding.Effect
-	return v.Breach() || v.decisive || asSevere
+	return v.Breach() || v.Effect == Unconfirmed || v.decisive || asSevere
 }
 
 func (v *Verdict) sameFinding(w *Verdict) bool { return v.kind == w.kind && v.topic == w.topic }

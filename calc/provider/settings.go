@@ -22,9 +22,12 @@ func (r *Request) replicas(t *Topic) int64 {
 	return 1
 }
 
-// setting returns the value of a topic setting. The order of precedence is: the topic's value, the limits from
-// daily.volume and keep, the broker's value, the service's default, Kafka's default.
+// setting returns the value of a topic setting. The order of precedence is: the instance's only retention time, the topic's value, the
+// limits from daily.volume and keep, the broker's value, the service's default, Kafka's default.
 func (r *Request) setting(t *Topic, key string) (text string, given bool) {
+	if key == "retention.ms" && r.shared.Value != "" && r.followsInstance(t) {
+		return r.shared.Value, true
+	}
 	if text, ok := t.Config.Given(key); ok {
 		return text, true
 	}

@@ -95,11 +95,12 @@ type Solution struct {
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
 
-	instance *DiskCase         // the storage of a running instance as one disk, or nil
-	cost     shownCost         // Cost, as a screen has it
-	order    string            // a sentence on what to order from the service
-	request  *provider.Request // that order
-	offered  []provider.Fix    // for its violations
+	instance *DiskCase          // the storage of a running instance as one disk, or nil
+	cost     shownCost          // Cost, as a screen has it
+	order    string             // a sentence on what to order from the service
+	request  *provider.Request  // that order
+	remarks  []provider.Verdict // see [render.IsRemark]
+	offered  []provider.Fix     // for its violations
 
 	advice    string // why the service advises against the order, or ""
 	throttled bool   // the service slows down its producers

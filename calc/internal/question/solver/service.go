@@ -49,6 +49,9 @@ func (s *solver) checkService() error {
 	if s.service.PerBroker() {
 		return nil
 	}
+	if s.scenario.OneRetention() != nil && s.target == Retention && s.sparesSomeTopic() {
+		return scenario.InputError("for", "%s has one retention time for all topics on this plan; solve for that of all topics, or select another plan", s.service.Offer.Name)
+	}
 	name, scope := s.service.Offer.Name, s.service.Limits.Scope
 	switch {
 	case s.target != Disk && s.tiersUnknownPart():
@@ -67,6 +70,16 @@ func (s *solver) checkService() error {
 		s.template = s.template.WithDisk(s.disk)
 	}
 	return nil
+}
+
+// sparesSomeTopic reports whether a topic keeps its retention time, although it could be solved for too.
+func (s *solver) sparesSomeTopic() bool {
+	for i := range s.topics.Topics {
+		if s.varied != nil && s.mayVary(&s.topics.Topics[i]) && !slices.Contains(s.varied, i) {
+			return true
+		}
+	}
+	return false
 }
 
 // ordersNothing reports whether the question is how much a service stores that has no disk or storage to order.

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/internal/wording/render"
 )
 
 // withServiceStatus withholds the all-clear from an answer that the service advises against, or that fits only because the service's
@@ -14,6 +15,9 @@ import (
 func (s *solver) withServiceStatus(d brief.Draft, r *Solution, a *attempt) brief.Draft {
 	if !r.Fits || s.service.Offer == nil {
 		return d
+	}
+	for _, v := range r.remarks {
+		render.AddRemark(&d, s.service.Offer, v)
 	}
 	advice := r.advice
 	if r.limits != nil { // no finding may rest on the solved throughput

@@ -2,7 +2,6 @@ package render
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
@@ -94,9 +93,7 @@ func (c *Service) BlocksAtThreshold() bool {
 }
 
 // Source names the document of the deciding rule, and the day on which it was checked.
-func (c *Service) Source() string {
-	return fmt.Sprintf("%s, checked %s", c.Decides.Source.Title, c.Decides.Source.Read)
-}
+func (c *Service) Source() string { return sourceOf(c.Decides) }
 
 // With returns the check with a violation that the rules of the service do not see. It replaces their milder verdicts on the usage.
 func (c *Service) With(breach provider.Verdict) *Service {

@@ -27,7 +27,7 @@ func (c *Service) draftOfAll(d brief.Draft, own brief.Entry) brief.Draft {
 		case row.Verdict.Breach():
 			rejected = append(rejected, row)
 			continue
-		case row.Verdict.Effect == provider.Unknown:
+		case row.Verdict.Effect == provider.Unknown, row.Verdict.Effect == provider.Unconfirmed:
 			plans.NeedInput++
 		case row.Verdict.Effect == provider.Noted:
 			row.Verdict.Effect = provider.Accepted

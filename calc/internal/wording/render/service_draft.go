@@ -32,11 +32,15 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 	if d.Assumed = c.Assumed; c.Rows != nil {
 		return c.draftOfAll(d, own)
 	}
+	remarks := slices.DeleteFunc(c.bySeverity(), func(v provider.Verdict) bool { return !IsRemark(v) })
+	if IsRemark(c.Decides) {
+		c = c.despite(IsRemark)
+	}
 	var removals []brief.Fix
 	if c.Decides.Effect == provider.Ignored { // it is a finding below the answer, and keeps its status
 		own.Status = brief.Tight
 		removals = c.fixes(&d)
-		c = c.despiteIgnored()
+		c = c.despite(func(v provider.Verdict) bool { return v.Effect == provider.Ignored || IsRemark(v) })
 	}
 	decides := c.Decides
 	d.Next = append(d.Next, brief.Step{Type: "--details", For: "all findings, with links to the sources"})
@@ -71,12 +75,15 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 					own.Wants = append(own.Wants, brief.Step{Type: g.Next.Text, For: fmt.Sprintf("to check limits that depend on %s", g.Missing)})
 				}
 			}
-		} else if !isSummary(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
+		} else if !isSummary(v) && !IsRemark(v) && (v.Sentence != decides.Sentence || decides.Effect >= provider.Noted) {
 			d.Say(rank, d.Words().Sentences(brief.OfTopic{Name: v.Effect.Label(), Fact: statementOf(v)}))
 		}
 	}
 	if decides.Effect == provider.Unknown && len(d.Gaps) == 0 {
 		d.Gaps = []gap.Gap{{Missing: "more input", Next: gap.Pass("--details")}}
+	}
+	for _, v := range remarks {
+		AddRemark(&d, c.Request.Service, v)
 	}
 	own.Fixes = c.fixes(&d)
 	if decides.Effect != provider.Unknown { // missing input comes first
@@ -102,9 +109,9 @@ func repeatsRejection(v, decides provider.Verdict) bool {
 	return bothReject && v.Rule == "" && decides.Rule != "" && len(v.Fixes) > 0 && slices.EqualFunc(v.Fixes, decides.Fixes, isSame)
 }
 
-// despiteIgnored returns the check as the other rules decide it, because a setting without effect does not say whether the topics fit.
-func (c *Service) despiteIgnored() *Service {
-	others := slices.DeleteFunc(slices.Clone(c.Verdicts), func(v provider.Verdict) bool { return v.Effect == provider.Ignored })
+// despite returns the check without some verdicts that do not say whether the topics fit, such as that on a setting without effect.
+func (c *Service) despite(isAside func(provider.Verdict) bool) *Service {
+	others := slices.DeleteFunc(slices.Clone(c.Verdicts), isAside)
 	rest := *c
 	rest.Decides = provider.Decide(append(others, provider.Verdict{Effect: provider.Accepted}))
 	return &rest
