@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -80,6 +81,7 @@ func (c Change) exportNewTopics(ctx context.Context, format export.Format) (Expo
 // canDelete reports whether the commands for a topic can delete records that it retains today. A size limit with a threshold does not.
 func (t *TopicChange) canDelete(hasThreshold bool) bool {
 	known := effect.SetIn(t.Before)
+	maps.Copy(known, t.stated())
 	var settings []advice.Setting
 	for _, s := range t.Diff(t.Before).Settings {
 		isAltered := s.Scope == export.TopicScope || s.Key == effect.MetadataRetention

@@ -38,6 +38,7 @@ func (c Change) typedDefaults() (keys []string) {
 
 // showDefaults takes the overrides that hide a changed broker setting out of a topic, because lines for the brokers must have it.
 func (c Change) showDefaults(t *TopicChange) {
+	t.isForBrokers = true
 	for _, key := range c.typedDefaults() {
 		if t.Before.Get(key) == t.After.Get(key) {
 			t.Before.Reset(key)

@@ -31,11 +31,11 @@ func TestGuardsAnExportNamesItsLosses(t *testing.T) {
 		"a broker default cuts a topic":             {"orders plain broker --with log.retention.hours=24", "^2 .*delete records of plain", "orders"},
 		"an outdated broker config hides a loss":    {"orders plain broker log.retention.hours=720 --with log.retention.hours=168", "^2 .*delete records of plain", ""},
 		"a longer retention loses nothing":          {"orders clicks --with retention=10d", "^0 kafka-configs", anyLoss},
-		"a saved script hides its loss":             {"orders clicks --with orders:retention=3d clicks:retention=9d", `^0 # This script alters.*delete records of topic orders\..*WARNINGS.*of topic orders\.`, "remote"},
+		"a saved script hides its loss":             {"orders clicks --with orders:retention=3d clicks:retention=9d", `^0 # This script alters.*delete records of topic orders that are older than 3 days\..*WARNINGS.*of topic orders that`, "remote"},
 		"an outdated file hides a loss":             {"orders retention=30d --with retention=10d", "^0 .*permanently deletes.*UNDO.*retention.ms=2592000000", ""},
 		"a typed baseline hides measured records":   {"measured retention=1d --with retention=10d", "^0 .*permanently deletes", ""},
 		"the retention of a measurement is ignored": {"topic.size=1GB retention=2d measured.retention.ms=30d --with retention=10d", "^0 .*permanently deletes", ""},
-		"a topic's own typed value is ignored":      {"a:retention=30d retention=1d a:throughput=1kB/s b:throughput=1kB/s --with a:retention=9d b:retention=9d", `delete records of topic a\..*UNDO.*name a --add-config retention.ms=2592000000`, ""},
+		"a topic's own typed value is ignored":      {"a:retention=30d retention=1d a:throughput=1kB/s b:throughput=1kB/s --with a:retention=9d b:retention=9d", `delete records of topic a that are older than 9 days\..*UNDO.*name a --add-config retention.ms=2592000000`, ""},
 		"an assumed default counts as today's":      {"throughput=1kB/s --with retention=7d", "^0 .*retention.ms=604800000.*If the topic has a higher.*UNDO.*--describe", ""},
 		"a typed retention rules out a loss":        {"retention=3d --with retention=7d", "^0 ", anyLoss},
 		"a table cuts a running topic":              {asPlan + "orders shorter", "^0 # This script alters.*delete records of topic orders.*--alter", "--create"},
@@ -324,7 +324,7 @@ func TestGuardsALinkExportsOnlyWhatWasEntered(t *testing.T) {
 	t.Parallel()
 	const pasted = "today=complete,topic.name:orders,retention.ms:604800000"
 	for name, c := range map[string]struct{ options, before, after, says, neverSays string }{
-		"an example rules out a loss":     {"", "retention.ms=1d", "retention.ms=3d", "permanently deletes.*--describe", ""},
+		"an example's value goes unnamed": {"", "retention.ms=1d", "retention.ms=3d", "raises retention.ms of the topic from 1 day to 3 days.*--describe", anyLoss},
 		"a paste rules out a loss":        {pasted, "retention.ms=7d", "retention.ms=9d", "name orders.*UNDO.*retention.ms=604800000", anyLoss},
 		"an outdated paste hides a loss":  {pasted, "retention.ms=30d", "retention.ms=9d", "permanently deletes", ""},
 		"a solved value is applied":       {"solved=retention.ms", "", "retention.ms=1d segment.ms=1h", "--add-config segment.ms", "retention.ms="},

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -69,6 +70,8 @@ type exportLosses struct {
 	limit   fit.SizeLimit // of all topics that have a threshold
 	limited []string      // those topics
 	lowered []loweredRetention
+	named   []advice.TopicLoss
+	reasons []string // the warnings of those topics about all that they lose, each once
 }
 
 // loweredRetention is what the lower retention of one topic does, as far as its config shows.
@@ -86,7 +89,7 @@ func (l *exportLosses) hasThreshold(t *TopicChange) bool {
 // a loss.
 func (t *TopicChange) retentionEffect() effect.Effect {
 	var settings []advice.Setting
-	known := effect.SetIn(t.today.Input())
+	known := t.known()
 	for _, s := range t.Diff(t.Before).Settings {
 		if s.Key == "retention.ms" || s.Key == "retention.bytes" {
 			settings = append(settings, advice.Setting{Key: s.Key, Before: known[s.Key], After: s.After, Remove: s.Remove})
@@ -95,9 +98,30 @@ func (t *TopicChange) retentionEffect() effect.Effect {
 	return advice.EffectOf(known, settings...)
 }
 
+// name notes the records that an effect deletes from a topic, apart from those above a threshold. It reports whether there are any.
+func (l *exportLosses) name(t *TopicChange, e effect.Effect) bool {
+	if l.hasThreshold(t) {
+		e = e.Without("retention.bytes")
+	}
+	if e.Loss != effect.Retained {
+		return false
+	}
+	loss := advice.LossOf(t.Name, e)
+	if t.isForBrokers || t.Name == cluster.DefaultTopic && t.Read == nil {
+		loss.Topic = ""
+	}
+	l.named = append(l.named, loss)
+	return true
+}
+
 // add notes the change of a topic that exists.
 func (l *exportLosses) add(t *TopicChange) {
 	e := t.retentionEffect()
+	if l.name(t, t.effectOf(t.After, effect.SetIn)) || l.name(t, e) { // an override that nobody has read can be higher
+		if reason, _ := t.Diff(t.Before).Consequences(); !slices.Contains(l.reasons, reason) {
+			l.reasons = append(l.reasons, reason)
+		}
+	}
 	if e.Loss != effect.Retained {
 		return
 	}
@@ -110,23 +134,48 @@ func (l *exportLosses) add(t *TopicChange) {
 
 // statedLosses is the losses of an export in words. Each text may be "".
 type statedLosses struct {
-	records   string // which records are deleted, or else the topics that can lose some
+	records   string // which records are deleted, with their topics and ages
 	threshold string
 
-	// repeats are the warnings about a lower retention that single topics have. general are those of them that still add a fact.
+	// repeats are the warnings about a lower retention that single topics have. general are the warnings about losses that add a fact.
 	repeats, general []string
 }
 
-// state words the losses. running has the files of the cluster, altered are all changed configs as topic:key, and losing are the topics
-// to name.
-func (l *exportLosses) state(running *Scenario, altered []core.Pair, losing []string) (s statedLosses) {
+// undescribed returns the named losses of all but some topics, each once. inheriting are as in [exportLosses.state].
+func (l *exportLosses) undescribed(described, inheriting []string) (losses []advice.TopicLoss) {
+	named := l.named
+	if inheriting != nil {
+		var ofBrokers advice.TopicLoss
+		if len(named) > 0 {
+			ofBrokers = named[0]
+		}
+		named = nil
+		for _, ofBrokers.Topic = range inheriting {
+			named = append(named, ofBrokers)
+		}
+	}
+	isSaid := map[string]bool{}
+	for _, topic := range described {
+		isSaid[topic], isSaid[""] = true, true
+	}
+	for _, loss := range named {
+		if !isSaid[loss.Topic] && loss != (advice.TopicLoss{}) {
+			losses, isSaid[loss.Topic] = append(losses, loss), true
+		}
+	}
+	return losses
+}
+
+// state words the losses. running has the files of the cluster, and altered are all changed configs as topic:key. inheriting are the
+// topics that can lose records to lines for the brokers.
+func (l *exportLosses) state(running *Scenario, altered []core.Pair, inheriting []string) (s statedLosses) {
 	certain := slices.DeleteFunc(slices.Clone(altered), func(p core.Pair) bool {
 		return names.WithoutTopic(p.Key) == "retention.bytes" && slices.Contains(l.limited, names.TopicOf(p.Key))
 	})
 	deletion := running.deletion(certain)
 	s.records = format.SpellOut(deletion.Text)
-	if others := slices.DeleteFunc(slices.Clone(losing), func(name string) bool { return slices.Contains(deletion.Topics, name) }); len(others) > 0 {
-		s.records = textfmt.Sentences(s.records, fmt.Sprintf("This export can delete records of %s.", cluster.TopicList(others)))
+	if others := advice.LostRecords(l.undescribed(deletion.Topics, inheriting), advice.MostLosses); others != nil {
+		s.records = textfmt.Sentences(s.records, format.SpellOut(fmt.Sprintf("This export can delete %s.", strings.Join(others, "; "))))
 	}
 	if l.limit.HasThreshold {
 		s.threshold = format.SpellOut(l.limit.Sentences(l.limit.Words()))
@@ -144,15 +193,16 @@ func (l *exportLosses) state(running *Scenario, altered []core.Pair, losing []st
 			s.general = append(s.general, warning)
 		}
 	}
+	s.general = append(s.general, slices.DeleteFunc(slices.Clone(l.reasons), func(reason string) bool { return slices.Contains(s.repeats, reason) })...)
 	return s
 }
 
-// take returns the warnings about the losses, and removes their repetitions from an export. stated continues the records, and may be "".
-func (s statedLosses) take(e *Exported, stated string) []string {
-	if cmp.Or(s.records, s.threshold, stated) == "" {
+// take returns the warnings about the losses, and removes their repetitions from an export.
+func (s statedLosses) take(e *Exported) []string {
+	if cmp.Or(s.records, s.threshold) == "" {
 		return nil
 	}
-	loss := []string{s.records, stated}
+	loss := []string{s.records}
 	var others []string
 	for _, warning := range e.Warnings {
 		if slices.Contains(s.general, warning) {

@@ -3,7 +3,6 @@ package answer
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
@@ -16,41 +15,29 @@ import (
 
 // This file has what the input adds to the cautions of an export.
 
-// statedLimits collects the retention limits whose old values were stated, as in a table, but not read from the cluster. Those may be
-// outdated, so they withdraw no caution.
-type statedLimits struct{ lowered, raised []string }
+// statedLimits collects the raised retention limits whose old values were stated, as in a table, but not read from the cluster.
+// Those may be outdated, so the export names them.
+type statedLimits struct{ raised []string }
 
-func (s *statedLimits) add(t *TopicChange, hasThreshold bool) {
-	stated := effect.SetIn(t.Before)
-	read := effect.SetIn(t.today.Input())
-	after := effect.SetIn(t.After)
-	maps.Copy(stated, t.keptBeyond(stated))
+func (s *statedLimits) add(t *TopicChange) {
+	stated, after := t.stated(), effect.SetIn(t.After)
 	for _, key := range []string{"retention.ms", "retention.bytes"} {
-		isKnown := func(c effect.Config) bool { return cmp.Or(c[key], effect.Unknown) != effect.Unknown }
-		if isKnown(read) || !isKnown(stated) || !isKnown(after) || after[key] == effect.SetIn(t.Before)[key] || after[key] == stated[key] {
+		old, isStated := stated[key]
+		if !isStated || after[key] == "" {
 			continue
 		}
-		if key == "retention.bytes" && hasThreshold { // that has the new value
-			continue
+		if effect.Of(effect.Config{key: after[key]}, effect.Config{key: old}).LosesBy(key) {
+			s.raised = append(s.raised, advice.ChangedValue(cluster.TopicList([]string{cmp.Or(t.Name, cluster.DefaultTopic)}), key, old, after[key]))
 		}
-		list := &s.raised
-		if effect.Of(effect.Config{key: stated[key]}, effect.Config{key: after[key]}).Loss == effect.Retained {
-			list = &s.lowered
-		}
-		*list = append(*list, advice.ChangedValue(cluster.TopicList([]string{cmp.Or(t.Name, cluster.DefaultTopic)}), key, stated[key], after[key]))
 	}
 }
 
-// warnings returns a sentence for each of the two lists, or "" for an empty one.
-func (s statedLimits) warnings() (lowered, raised string) {
-	const most = 3
-	if s.lowered != nil {
-		lowered = fmt.Sprintf("According to your input, this lowers %s. The records beyond a new limit are lost.", textfmt.And(textfmt.First(s.lowered, most)))
+// warning returns the sentence about those limits, or "".
+func (s statedLimits) warning() string {
+	if s.raised == nil {
+		return ""
 	}
-	if s.raised != nil {
-		raised = fmt.Sprintf("According to your input, this raises %s.", textfmt.And(textfmt.First(s.raised, most)))
-	}
-	return lowered, raised
+	return fmt.Sprintf("According to your input, this raises %s.", textfmt.And(textfmt.First(s.raised, 3)))
 }
 
 // tieringWarning names what the brokers need if a topic starts tiering, unless the input shows that they have it. A service sets that itself.

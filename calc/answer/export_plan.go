@@ -60,7 +60,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 		r.addPlacement(ctx, &e, format)
 		e.warn(r.simulated.sharedVolume)
 		e.fillsDisk = r.simulated.changeFillsDisk()
-	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails):
+	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails || r.answer.disks != nil && r.answer.disks.RisesAboveLimit()):
 		full, fills := r.solved().fullDisk(ctx, r.today)
 		e.Warnings, e.fillsDisk = append(e.Warnings, full...), fills
 	case r.answer != nil:
@@ -103,7 +103,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
 	p := planExport{resolvedPlan: r, format: format, current: func(string) effect.Config { return nil }}
-	p.losses.limits = r.sizeLimits(ctx)
+	p.losses.limits, p.shared = r.sizeLimits(ctx), topicsByResource(s.Inventory())
 	if r.today != nil {
 		p.current = r.baseline().CurrentConfigs()
 	}
@@ -245,10 +245,12 @@ type planExport struct {
 	current    func(topic string) effect.Config // see [TopicChange.startFrom]
 	// hasTemplate reports that [planExport.addUndescribed] has written a command.
 	hasTemplate bool
+	hasLines    bool // the text has lines to copy into a resource, and cannot be applied as a file
+	shared      map[sharedResource][]string
 
 	// Names of topics, for the warnings.
-	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread []string
-	altered                                                                                 []core.Pair // as topic:key
+	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread, refused []string
+	altered                                                                                          []core.Pair // as topic:key
 }
 
 // askForPartitions asks for the count of each new topic that a plan leaves open and has sized as one replicated partition. One
@@ -416,13 +418,16 @@ func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
 
 // noteLoss notes a topic that exists if its change deletes records. read is as in [TopicChange.effectOf].
 func (p *planExport) noteLoss(t *TopicChange, read func(core.Input) effect.Config) {
-	e := t.effectOf(t.After, read)
-	if p.losses.hasThreshold(t) {
-		e = e.Without("retention.bytes")
-	}
-	if e.Loss == effect.Retained {
+	p.addFiles(t)
+	if p.losses.name(t, t.effectOf(t.After, read)) {
 		p.losing = append(p.losing, t.Name)
 	}
+}
+
+// addFiles gives the change of a topic what the files say about it.
+func (p *planExport) addFiles(t *TopicChange) {
+	t.Read, t.files, t.shared = cmp.Or(t.Read, p.read[t.Name]), p.source.Inventory(), p.shared
+	t.isForBrokers = p.format == export.Properties
 }
 
 // alterExisting adds the change of a topic that exists.
@@ -443,15 +448,19 @@ func (p *planExport) alter(t *TopicChange) {
 
 func (p *planExport) write(t *TopicChange) {
 	exists := !slices.Contains(p.created, t.Name)
+	p.addFiles(t)
 	if exists {
-		t.Read = cmp.Or(t.Read, p.read[t.Name])
 		t.onlyChanged = t.onlyChanged || p.source.in.Document != nil && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
 		p.order.postponeMinInSync(t, p.today != nil)
-		p.stated.add(t, p.losses.hasThreshold(t))
+		p.stated.add(t)
 		p.losses.add(t)
 	}
 	whole := *t // its text may leave the replicas to the moves
 	o := p.textOf(t)
+	p.hasLines = p.hasLines || t.onlyChanged && (p.format == export.Strimzi || p.format == export.Terraform)
+	if o.Text == "" && o.Incomplete {
+		p.refused = append(p.refused, t.Name)
+	}
 	if exists {
 		p.order.add(&whole, o.Text)
 	} else {
@@ -554,13 +563,13 @@ func (p *planExport) review() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}
-	lowered, raised := p.stated.warnings()
-	p.warn(raised)
-	said := p.losses.state(p.source, p.altered, p.losing)
-	losses := said.take(&p.Exported, lowered)
+	p.warn(p.stated.warning())
+	said := p.losses.state(p.source, p.altered, nil)
+	losses := said.take(&p.Exported)
+	p.existing = slices.DeleteFunc(p.existing, func(name string) bool { return slices.Contains(p.refused, name) })
 	p.Warnings = slices.Concat(losses, nonEmpty(p.orderWarning()), first, p.Warnings)
 	isExpected := p.describesToday && p.losing == nil && said.threshold == "" // a change is meant to alter topics
-	if p.existing != nil && p.Text != "" && p.format != export.Properties && !isExpected {
+	if len(p.existing) > 0 && p.Text != "" && p.format != export.Properties && !isExpected {
 		p.Text = p.heading(nonEmpty(said.records, said.threshold, p.orderWarning(), p.brokersWarning(), p.movesFirst())) + p.Text
 	}
 }
@@ -598,7 +607,9 @@ func (p *planExport) heading(cautions []string) (comment string) {
 	const mostNames = 10
 	names := textfmt.And(textfmt.First(p.existing, mostNames))
 	sentences := []string{fmt.Sprintf("This script alters existing topics: %s.", names)}
-	if p.format != KafkaTopics {
+	if p.hasLines {
+		sentences[0] = fmt.Sprintf("These lines alter existing topics: %s. Copy them into the resources.", names)
+	} else if p.format != KafkaTopics {
 		sentences[0] = fmt.Sprintf("Applying this file alters existing topics: %s.", names)
 	}
 	for _, sentence := range append(sentences, cautions...) {

@@ -146,7 +146,7 @@ func TestGuardsLinesForTheBrokersCutNoOtherTopicUnasked(t *testing.T) {
 		"a listed value counts as an override":    {"--format=properties --topic=orders orders clicks --with orders:retention=4d", "log.retention.ms=345600000.*delete records of .*clicks", ""},
 		"an unknown default goes unnamed":         {"--format=properties --topic=orders orders plain --with orders:retention=9d", "log.retention.ms=777600000.*delete records of topic plain", ""},
 		"an override hides the brokers' change":   {files + "--with log.retention.hours=96", "log.retention.ms=345600000.*delete records of topic plain", ""},
-		"an override keeps its records":           {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic plain\\.", "orders"},
+		"an override keeps its records":           {"--format=properties --topic=plain broker plain orders table --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topic plain that are older than 1 day\\.", "orders"},
 		"a broker setting cuts in silence":        {"--format=properties --topic=plain broker plain more --with log.retention.hours=24", "log.retention.ms=86400000.*delete records of topics plain and orders", ""},
 	})
 }

@@ -241,8 +241,8 @@ func TestGuardsAnExportAddsWhatItsInputShows(t *testing.T) {
 	const tiers, ofBrokers = "remote.storage.enable=true ", "remote.log.storage.system.enable=true "
 	const added, stated = " new:throughput=1kB/s new:partitions=3 new:replicas=1", "According to your input"
 	checkExports(t, map[string]exportCase{
-		"a table's value is not named":             {"table --with retention=3d", "If the topic has a higher.*raises retention.ms of topic fraud from 2 days to 3 days", "lowers"},
-		"a loss looks like any other change":       {"table measured --with fraud:retention=1d orders:segment.ms=1h", "lowers retention.ms of topic fraud from 2 days to 1 day. ", "raises"},
+		"a table's value is not named":             {"table --with retention=3d", "raises retention.ms of topic fraud from 2 days to 3 days", anyLoss},
+		"a loss looks like any other change":       {"table measured --with fraud:retention=1d orders:segment.ms=1h", "records of topic fraud that are older than 1 day. ", "raises"},
 		"a value that was read needs no condition": {"orders --with retention=1d", "permanently deletes", stated},
 		"a default counts as stated":               {"more --with retention=9d", "If the topic has a higher", stated},
 		"the brokers reject tiering":               {"orders --with " + tiers, ofBrokers, ""},

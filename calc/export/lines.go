@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -24,25 +25,44 @@ const (
 type Layout struct {
 	Partitions, Config string
 	Style              ConfigStyle
+	keys               string // the topic configs that a block has arguments for; "" for a map, which takes all
 }
+
+// The topic configs of each provider's block.
+//
+// Sources: the providers' docs/resources: kafka_topic.md, database_kafka_topic.md and mdb_kafka_topic.md.
+//
+//text:no
+const (
+	yandexKeys = "cleanup.policy compression.type delete.retention.ms file.delete.delay.ms flush.messages flush.ms max.message.bytes " +
+		"message.timestamp.type min.compaction.lag.ms min.insync.replicas preallocate retention.bytes retention.ms segment.bytes"
+	digitalOceanKeys = yandexKeys + " index.interval.bytes max.compaction.lag.ms message.format.version message.timestamp.difference.max.ms " +
+		"min.cleanable.dirty.ratio segment.index.bytes segment.jitter.ms segment.ms unclean.leader.election.enable"
+	aivenKeys = digitalOceanKeys + " local.retention.bytes local.retention.ms message.downconversion.enable remote.storage.enable"
+)
 
 //text:no
 var layouts = map[string]Layout{
-	"kafka_topic":                       {"partitions", "config", InMap},
-	"confluent_kafka_topic":             {"partitions_count", "config", InMap},
-	"google_managed_kafka_topic":        {"partition_count", "configs", InMap},
-	"ibm_event_streams_topic":           {"partitions", "config", InMap},
-	"redpanda_topic":                    {"partition_count", "configuration", InMap},
-	"aws_msk_topic":                     {"partition_count", "configs", InJSON},
-	"aiven_kafka_topic":                 {"partitions", "config", InBlock},
-	"digitalocean_database_kafka_topic": {"partition_count", "config", InTypedBlock},
-	"yandex_mdb_kafka_topic":            {"partitions", "topic_config", InTypedBlock},
+	"kafka_topic":                       {"partitions", "config", InMap, ""},
+	"confluent_kafka_topic":             {"partitions_count", "config", InMap, ""},
+	"google_managed_kafka_topic":        {"partition_count", "configs", InMap, ""},
+	"ibm_event_streams_topic":           {"partitions", "config", InMap, ""},
+	"redpanda_topic":                    {"partition_count", "configuration", InMap, ""},
+	"aws_msk_topic":                     {"partition_count", "configs", InJSON, ""},
+	"aiven_kafka_topic":                 {"partitions", "config", InBlock, aivenKeys},
+	"digitalocean_database_kafka_topic": {"partition_count", "config", InTypedBlock, digitalOceanKeys},
+	"yandex_mdb_kafka_topic":            {"partitions", "topic_config", InTypedBlock, yandexKeys},
 }
 
 // LayoutOf returns the layout of a resource type, such as aiven_kafka_topic.
 func LayoutOf(resourceType string) (l Layout, known bool) {
 	l, known = layouts[resourceType]
 	return l, known
+}
+
+// Has reports whether the resource has a place for a topic config.
+func (l Layout) Has(key string) bool {
+	return l.keys == "" || slices.Contains(strings.Fields(l.keys), key)
 }
 
 // Notation returns the name and the value of a topic config as the resource writes them. ok is false if the provider has its own
@@ -74,7 +94,15 @@ func (c *Change) writeLines(o *Output, format Format) {
 	if partitions == 0 && len(settings) == 0 {
 		return
 	}
-	o.Text = fmt.Sprintf("# Set these lines in the resource of topic %s, and keep all others.\n", yamlString(c.topicName()))
+	if obstacle := c.obstacle(format); obstacle != "" {
+		c.refuseLines(o, obstacle, partitions)
+		return
+	}
+	resource := "the resource"
+	if name := c.Resource.name(); name != "" {
+		resource = name + ", the resource"
+	}
+	o.Text = fmt.Sprintf("# Set these lines in %s of topic %s, and keep all others.\n", resource, yamlString(c.topicName()))
 	if format == Strimzi {
 		o.Text += strimziLines(partitions, settings)
 	} else {
@@ -110,7 +138,7 @@ func strimziConfig(settings []Setting) string {
 }
 
 func (c *Change) addTerraformLines(o *Output, partitions int64, settings []Setting) {
-	layout, known := LayoutOf(c.ResourceType)
+	layout, known := LayoutOf(c.Resource.Type)
 	if !known {
 		layout = layouts["kafka_topic"]
 		o.warn("The lines are for the resource type kafka_topic. Other types may spell them differently, such as retention_ms.")
@@ -127,7 +155,7 @@ func (c *Change) addTerraformLines(o *Output, partitions int64, settings []Setti
 			o.Text += fmt.Sprintf("    # remove %s\n", name) //text:no
 		case !ok:
 			o.Text += fmt.Sprintf("    # %s: %s\n", name, s.After)
-			o.fail("Set %s yourself. %s has its own words for Kafka's value %s.", name, c.ResourceType, s.After)
+			o.fail("Set %s yourself. %s has its own words for Kafka's value %s.", name, c.Resource.Type, s.After)
 		default:
 			o.Text += fmt.Sprintf("    %s = %s\n", name, value)
 		}

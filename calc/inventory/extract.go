@@ -31,6 +31,8 @@ type storedDocument struct {
 	Format         kafkaconf.Format             `json:"format,omitempty"`
 	TopicLines     map[string]int64             `json:"topic_lines,omitempty"`
 	TopicTypes     map[string]string            `json:"topic_types,omitempty"`
+	Declarations   map[string]Declaration       `json:"declarations,omitempty"`
+	Strimzi        Declaration                  `json:"strimzi,omitzero"`
 	Inherited      map[string][]string          `json:"inherited,omitempty"`
 	PartialBroker  bool                         `json:"partial_broker,omitempty"`
 	Version        string                       `json:"version,omitempty"`
@@ -90,6 +92,7 @@ func damaged(err error) *Document {
 func (d *Document) stored() storedDocument {
 	s := storedDocument{
 		Format: d.Format, TopicLines: d.TopicLines, TopicTypes: d.TopicTypes, Inherited: d.Inherited, PartialBroker: d.PartialBroker,
+		Declarations: d.Declarations, Strimzi: d.Strimzi,
 		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Brokers: d.brokers, Racks: d.Racks,
 		Unknown: d.Unknown, Service: d.Service, ServiceOptions: d.ServiceOptions, Pools: d.Pools,
 		Sizes: d.Sizes, Loads: d.Loads, Rates: d.Rates, Series: d.Series,
@@ -105,6 +108,7 @@ func (d *Document) stored() storedDocument {
 func (s *storedDocument) document() *Document {
 	d := &Document{
 		Format: s.Format, TopicLines: s.TopicLines, TopicTypes: s.TopicTypes, Inherited: s.Inherited, PartialBroker: s.PartialBroker,
+		Declarations: s.Declarations, Strimzi: s.Strimzi,
 		Version: s.Version, VersionLine: s.VersionLine, Levels: s.Levels, brokers: s.Brokers, Racks: s.Racks,
 		Unknown: s.Unknown, Service: s.Service, ServiceOptions: s.ServiceOptions, Pools: s.Pools,
 		Sizes: s.Sizes, Loads: s.Loads, Rates: s.Rates, Series: s.Series,

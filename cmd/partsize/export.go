@@ -223,7 +223,10 @@ func (e *changeExport) write(format export.Format) (answer.Exported, error) {
 	in.KafkaDefaults = true // a service's defaults are not a change
 	if name := onlyTopicOf(restated); in.Topic == "" && name != "" {
 		// Moves depend on all topics, and a saved plan may change the others too.
-		if today := answer.Load(*in); needsTopic(today) && !(isScript(format) && (today.Question() != nil || today.With(nil, restated...).MovesReplicas())) {
+		today := answer.Load(*in)
+		topics := today.Inventory().Topics
+		isNewResource := (format == export.Strimzi || format == export.Terraform) && len(topics) == 1 && topics[0].Name != "" && topics[0].Name != name
+		if isNewResource || needsTopic(today) && !(isScript(format) && (today.Question() != nil || today.With(nil, restated...).MovesReplicas())) {
 			in.Topic = name
 		}
 	}

@@ -103,7 +103,8 @@ func TestOnlyAFileSaysWhatATopicHasToday(t *testing.T) {
 		log.SetTry("retention.ms", "25d")
 		_, warnings := log.export(view.ExportCommand)
 		assert.Contains(t, warnings, c.undo, origin)
-		assert.Equal(t, c.undo == describe, strings.Contains(warnings, "permanently deletes"), "%s: %s", origin, warnings)
+		assert.Equal(t, c.undo == describe, strings.Contains(warnings, "According to your input, this raises"), "%s: %s", origin, warnings)
+		assert.NotContains(t, warnings, "permanently deletes", origin)
 	}
 }
 

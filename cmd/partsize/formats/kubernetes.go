@@ -68,17 +68,19 @@ func (f *file) manifest(root, list *yaml.Node) {
 	f.use(child(root, "status"))
 	switch kind {
 	case "KafkaTopic":
-		f.topicResource(root, api)
+		f.topicResource(root, kind, api)
 	case "Topic":
 		if strings.Contains(api, "kafka") || strings.Contains(api, "redpanda") || api == "v1" && anyTopic.describes(spec) {
-			f.topicResource(root, api)
+			f.topicResource(root, kind, api)
 		}
 	case "Kafka", "KafkaCluster":
 		if spec != nil && f.inSelectedCluster(declaredCluster(root), root) {
+			f.noteStrimzi(kubernetesDeclaration(root, kind, api, declaredCluster(root)))
 			f.kafkaResource(root, api)
 		}
 	case "KafkaNodePool":
 		if f.inSelectedCluster(owningCluster(root), root) {
+			f.noteStrimzi(kubernetesDeclaration(root, kind, api, owningCluster(root)))
 			f.nodePool(root)
 		}
 	case "StatefulSet", "Deployment", "DeploymentConfig", "DaemonSet", "ReplicaSet", "ReplicationController":
@@ -125,7 +127,7 @@ func (f *file) warnOfUnknownKind(root *yaml.Node, kind, api string) {
 	}
 }
 
-func (f *file) topicResource(root *yaml.Node, api string) {
+func (f *file) topicResource(root *yaml.Node, kind, api string) {
 	if text(child(root, "metadata", "annotations", "jikkou.io/delete")) == "true" {
 		f.warn(kafkaconf.Harmless, root.Line, "topic %s is not counted; it is marked for deletion", safe(nameOf(root)))
 		return
@@ -135,11 +137,17 @@ func (f *file) topicResource(root *yaml.Node, api string) {
 		f.skipTopic(cluster.String(), f.set.clusters.selected.String(), root.Line)
 		return
 	}
+	add := func(t kafkaconf.TopicSettings) {
+		d := kubernetesDeclaration(root, kind, api, cluster)
+		f.addTopic(t, root.Line)
+		f.declare(t.Name, d)
+		f.noteStrimzi(d)
+	}
 	layout := anyTopic
 	switch {
 	case strings.Contains(api, "kafka.nais.io"):
 		f.belongsTo(literal(child(root, "spec", "pool")))
-		f.addTopic(f.naisTopic(root), root.Line)
+		add(f.naisTopic(root))
 		return
 	case strings.Contains(api, "strimzi.io"):
 		layout = strimziTopic
@@ -162,7 +170,7 @@ func (f *file) topicResource(root *yaml.Node, api string) {
 	// Jikkou applies the ConfigMaps after the topic's own settings.
 	t.Settings = append(t.Settings, f.jikkouConfigMaps(t.Name, child(spec, "configMapRefs"))...)
 	f.belongsTo(cluster.name)
-	f.addTopic(t, root.Line)
+	add(t)
 }
 
 // lastSegment returns the topic name in an ID such as CLUSTER/TOPIC.

@@ -27,7 +27,7 @@ func (f *file) terraformJSON(root *yaml.Node) {
 		planned[text(child(change, "address"))], planned[text(child(change, "previous_address"))] = true, true
 	}
 	var readModule func(module *yaml.Node, isPrior bool)
-	read := func(resource, values *yaml.Node) {
+	read := func(resource, index, values *yaml.Node) {
 		name, kind := text(child(resource, "name")), text(child(resource, "type"))
 		address := text(child(resource, "address"))
 		f.planModule, _, _ = strings.Cut(cmp.Or(address, text(child(resource, "module"))), kind+".")
@@ -50,7 +50,7 @@ func (f *file) terraformJSON(root *yaml.Node) {
 					arguments.Content = append(arguments.Content, key, withoutZeroValues(value))
 				}
 			}
-			applied := f.readResource(t, name, arguments)
+			applied := f.readResource(t, name, arguments, f.plannedSharing(index))
 			if manifest := child(arguments, "manifest"); manifest != nil {
 				f.manifests = append(f.manifests, manifest)
 				maps.Copy(f.used, applied)
@@ -64,9 +64,9 @@ func (f *file) terraformJSON(root *yaml.Node) {
 				continue
 			}
 			planned[address] = true
-			read(resource, child(resource, "values"))
+			read(resource, child(resource, "index"), child(resource, "values"))
 			for _, instance := range items(child(resource, "instances")) {
-				read(resource, child(instance, "attributes"))
+				read(resource, child(instance, "index_key"), child(instance, "attributes"))
 			}
 		}
 		for _, inner := range items(child(module, "child_modules")) {
@@ -80,7 +80,7 @@ func (f *file) terraformJSON(root *yaml.Node) {
 	}
 	readModule(root, false)
 	for _, change := range items(child(root, "resource_changes")) {
-		read(change, child(change, "change", "after"))
+		read(change, child(change, "index"), child(change, "change", "after"))
 	}
 }
 

@@ -128,24 +128,27 @@ func (m *model) whatIfDeletion() (text string, unread bool) {
 
 // whatIfLoss is [model.whatIfDeletion] with the sentence about the consumer groups apart.
 func (m *model) whatIfLoss() (loss, groups string, unread bool) {
-	return m.lossOf(m.whatIfDeletes())
+	return m.lossOf(m.whatIfDeletes(2)) // the first screen has little room
 }
 
-// whatIfDeletes returns what the what-ifs delete. The largest topic with a loss is described, and the others are only named.
-func (m *model) whatIfDeletes() (all deletion) {
+// whatIfDeletes returns what the what-ifs delete. The largest topic with a loss is described, and the others have only their age.
+// most is as in [advice.LostRecords].
+func (m *model) whatIfDeletes(most int) (all deletion) {
+	var others []advice.TopicLoss
 	for _, t := range m.largest {
 		d := m.deletionBy(t, t.planned.log)
 		all.groups = append(all.groups, d.groups...)
+		if d.records == nil {
+			continue
+		}
+		all.topics = append(all.topics, t.Name)
 		if all.records == nil {
 			all.records = d.records
-		}
-		if d.records != nil {
-			all.topics = append(all.topics, t.Name)
+		} else {
+			others = append(others, advice.LossOf(t.Name, effect.OfLogs(t.today.log, t.planned.log)))
 		}
 	}
-	if len(all.topics) > 1 {
-		all.records = append(all.records, fmt.Sprintf("records of %s", topicList(all.topics[1:])))
-	}
+	all.records = append(all.records, advice.LostRecords(others, most)...)
 	return all
 }
 
@@ -169,7 +172,7 @@ func (l *Logs) Deletion() Deletion {
 	if m == nil {
 		return Deletion{}
 	}
-	all := m.whatIfDeletes()
+	all := m.whatIfDeletes(advice.MostLosses)
 	loss, groups, unread := m.lossOf(all)
 	return Deletion{Text: sentences(loss, groups), Topics: all.topics, IsUnread: unread}
 }

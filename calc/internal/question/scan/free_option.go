@@ -192,7 +192,11 @@ func (p *planner) describe(c *change) (title, loss string) {
 	case c.unbounded:
 		return title, fmt.Sprintf("all but the newest %s of each partition of %s", value, name)
 	}
-	// c.safe is Never if nothing is deleted today, so the period is capped at the topic's history.
+	// c.safe is Never if nothing is deleted today, so the period is capped at the topic's history. An empty topic has none.
+	kept := min(c.safe, cmp.Or(c.history, c.safe))
+	if kept == units.Never {
+		return title, fmt.Sprintf("all but the newest %s of each partition of %s (nothing that it has now)", value, name)
+	}
 	return title, fmt.Sprintf("all but the newest %s of each partition of %s (at most %d %% of it, and nothing from the last %s)",
-		value, name, share, roundedDown(min(c.safe, cmp.Or(c.history, c.safe))))
+		value, name, share, roundedDown(kept))
 }

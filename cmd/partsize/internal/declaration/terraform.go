@@ -129,7 +129,8 @@ func (b *block) notation(e core.Pair) (name, value string, ok bool) {
 	if e.Key == Partitions {
 		return b.Partitions, e.Value, true
 	}
-	return b.Notation(e.Key, e.Value)
+	name, value, ok = b.Notation(e.Key, e.Value)
+	return name, value, ok && b.Has(e.Key)
 }
 
 func (b *block) line(e core.Pair) string {
@@ -151,7 +152,9 @@ func (b *block) set(text string, e core.Pair) (string, error) {
 	}
 	resource := file.Blocks[0]
 	name, value, ok := b.notation(e)
-	if !ok {
+	if e.Key != Partitions && !b.Has(e.Key) {
+		return "", fmt.Errorf("its %s has no known argument for %s", b.Config, e.Key)
+	} else if !ok {
 		return "", fmt.Errorf("the provider has its own words for the values of %s", e.Key)
 	}
 	if e.Key == Partitions {
