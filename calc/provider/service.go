@@ -169,7 +169,8 @@ func (s *Service) plan(id string) (*Plan, error) {
 		if id == "" {
 			return &Plan{}, nil
 		}
-		return &Plan{}, &units.FieldError{Key: "plan", Value: id, Problem: s.Name + " has no plans", Hint: "remove this option"}
+		return &Plan{}, &units.FieldError{Key: "plan", Value: id, Problem: "is not used, because Partsize knows no plans of " + s.Name,
+			Hint: "remove this option, and set the brokers and their storage instead"}
 	}
 	var all []string
 	for i := range s.Plans {

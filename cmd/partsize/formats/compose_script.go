@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
 
-// This file passes the entrypoint and the command of a compose service to the reader of scripts.
+// This file passes the entrypoint and the command of a container to the reader of scripts.
 
 var (
 	changesTopics = regexp.MustCompile(`(?s)\bkafka-(?:topics|configs)\b.*--(?:create|alter)\b|\brpk\b.*\btopic\s+(?:create|alter-config|add-partitions)\b`)
@@ -25,22 +25,24 @@ var (
 // composeScript reads the topics that a service creates or alters. It reports whether the service does so.
 func (f *file) composeScript(c container) bool {
 	commands, line := scriptOf(c.arguments())
-	if !changesTopics.MatchString(commands) {
-		return false
-	}
+	return changesTopics.MatchString(commands) && f.topicScript(c, f.interpolated(c, commands, line), line)
+}
+
+// topicScript reads the commands that the shell of a container gets. It reports whether they create or alter topics.
+func (f *file) topicScript(c container, commands string, line int) bool {
 	s := f.newScript()
 	s.topicsOnly = true
 	for _, v := range c.variables {
 		if value, _, ok := interpolate(v.value, c.interpolate); ok && !v.external {
 			s.variables[v.name] = value
-			if strings.Contains(commands, "$$"+v.name) || strings.Contains(commands, "$${"+v.name+"}") {
+			if strings.Contains(commands, "$"+v.name) || strings.Contains(commands, "${"+v.name+"}") {
 				v.markUsed(f)
 			}
 		}
 	}
 	// A loop or an unset variable leaves a warning. It must not make the brokers of the file unusable.
 	unresolved := len(f.doc.Unresolved)
-	err := s.read(f.interpolated(c, commands, line), line)
+	err := s.read(commands, line)
 	f.doc.Unresolved = f.doc.Unresolved[:unresolved]
 	if err != nil {
 		f.warn(kafkaconf.Incomplete, line, "%s: %v", safe(c.name), err)

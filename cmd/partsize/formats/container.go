@@ -69,7 +69,7 @@ func ruleOf(image string) imageRule {
 	case slices.Contains(confluentImages, name):
 		return imageRule{broker: true, plain: true, confluent: true, logDir: "/var/lib/kafka/data"}
 	case apacheImages.MatchString(repository):
-		return imageRule{broker: true, plain: true}
+		return imageRule{broker: true, plain: true, logDir: "/tmp/kafka-logs"} // any variable replaces the image's server.properties
 	case strings.HasSuffix(repository, "wurstmeister/kafka"):
 		return imageRule{broker: true, plain: true, topics: true, logDir: "/kafka"}
 	case strings.HasSuffix(repository, "strimzi/kafka"): // configured with --override only

@@ -88,7 +88,7 @@ func (f *file) manifest(root, list *yaml.Node) {
 	case "Pod":
 		f.workload(root, spec)
 	case "Job":
-		f.provisioningJob(child(spec, "template", "spec"))
+		f.job(root, child(spec, "template", "spec"))
 	case "ConfigMap":
 		f.configMaps = append(f.configMaps, root)
 	case "HelmRelease": // Flux
@@ -189,7 +189,7 @@ func (f *file) kafkaResource(root *yaml.Node, api string) {
 	case strings.Contains(api, "banzaicloud.io"):
 		f.koperator(root)
 	case strings.Contains(api, "aiven.io"):
-		f.useService("aiven")
+		f.useAiven(child(spec, "plan"))
 		f.version(child(spec, "userConfig", "kafka_version"))
 		f.addServiceBroker(name, f.settings("", "kafka", child(spec, "userConfig", "kafka"), underscoreSpelling))
 	case kafka != nil:

@@ -55,11 +55,16 @@ func (f *file) dataVolumes(spec, pod, n *yaml.Node, c container) (volumes []inve
 	for _, m := range items(child(n, "volumeMounts")) {
 		mounts = append(mounts, mount{text(child(m, "name")), text(child(m, "mountPath"))})
 	}
-	dirs := f.logDirs(pod, c)
-	if dirs != nil && len(mounts) > 0 && !slices.ContainsFunc(mounts, func(m mount) bool { return m.path == "" }) {
-		sized = f.volumesWithDirs(sized, mounts, dirs, n.Line)
-	} else {
-		sized = f.likelyDataVolumes(sized, mounts, ruleOf(c.image).logDir, max(1, len(dirs)), n.Line)
+	dirs, isSet := f.logDirs(pod, c)
+	defaultDir := ruleOf(c.image).logDir
+	hasPaths := !slices.ContainsFunc(mounts, func(m mount) bool { return m.path == "" })
+	switch {
+	case dirs != nil && hasPaths && (len(mounts) > 0 || defaultDir != ""):
+		sized = f.volumesWithDirs(sized, mounts, dirs, "the log directory", n.Line)
+	case !isSet && hasPaths && defaultDir != "" && !f.doc.PartialBroker: // otherwise a missing file may set log.dirs
+		sized = f.volumesWithDirs(sized, mounts, []string{defaultDir}, "the image's default log directory", n.Line)
+	default:
+		sized = f.likelyDataVolumes(sized, mounts, defaultDir, max(1, len(dirs)), n.Line)
 	}
 	for _, s := range sized {
 		for _, v := range f.volume(s.size, nil) {
@@ -71,14 +76,15 @@ func (f *file) dataVolumes(spec, pod, n *yaml.Node, c container) (volumes []inve
 }
 
 // volumesWithDirs returns the volume of each log directory, each once. It returns none if a directory is on another volume.
-func (f *file) volumesWithDirs(sized []podVolume, mounts []mount, dirs []string, line int) (found []podVolume) {
+// noun names such a directory.
+func (f *file) volumesWithDirs(sized []podVolume, mounts []mount, dirs []string, noun string, line int) (found []podVolume) {
 	for _, dir := range dirs {
 		name := volumeAt(mounts, dir)
 		i := slices.IndexFunc(sized, func(v podVolume) bool { return v.name == name })
 		switch {
 		case len(sized) == 0:
 		case i < 0:
-			f.warn(kafkaconf.NoCapacity, line, "the volume sizes are not applied; the log directory %s is not on a volume claim in the files", safe(dir))
+			f.warn(kafkaconf.NoCapacity, line, "the volume sizes are not applied; %s %s is not on a volume claim in the files", noun, safe(dir))
 			return nil
 		case !slices.Contains(found, sized[i]):
 			found = append(found, sized[i])
@@ -122,8 +128,8 @@ func volumeAt(mounts []mount, dir string) (volume string) {
 }
 
 // logDirs returns the log directories of a broker, or nil if the files do not show them. Only the end of a path may
-// depend on a variable, as in /data/$(POD_NAME).
-func (f *file) logDirs(pod *yaml.Node, c container) (dirs []string) {
+// depend on a variable, as in /data/$(POD_NAME). isSet is false if the files set none.
+func (f *file) logDirs(pod *yaml.Node, c container) (dirs []string, isSet bool) {
 	mounted := f.mountedProperties(pod)
 	value := cmp.Or(c.valueOf("log.dirs"), mounted["log.dirs"], c.valueOf("log.dir"), mounted["log.dir"])
 	for dir := range strings.SplitSeq(value, ",") {
@@ -131,11 +137,11 @@ func (f *file) logDirs(pod *yaml.Node, c container) (dirs []string) {
 			continue
 		}
 		if fixed, _, variable := strings.Cut(dir, "$"); !path.IsAbs(dir) || variable && path.Dir(fixed) == "/" {
-			return nil
+			return nil, true
 		}
 		dirs = append(dirs, dir)
 	}
-	return dirs[:min(len(dirs), maxVolumes)]
+	return dirs[:min(len(dirs), maxVolumes)], value != ""
 }
 
 // mountedProperties returns the broker settings in the ConfigMaps that a pod mounts.

@@ -15,19 +15,7 @@ import (
 func (f *file) workload(root, pod *yaml.Node) {
 	spec := child(root, "spec")
 	for _, n := range items(child(pod, "containers")) {
-		c := container{name: cmp.Or(nameOf(root), text(child(n, "name"))), image: text(child(n, "image")), line: n.Line}
-		c.command = []*yaml.Node{child(n, "command"), child(n, "args")}
-		var missing []keyAt
-		for _, from := range items(child(n, "envFrom")) {
-			ref := firstChild(from, "configMapRef", "secretRef")
-			name := text(child(ref, "name"))
-			if o, ok := f.set.objects[objectKey{"ConfigMap", name}]; ok && child(from, "configMapRef") != nil {
-				c.variables = append(c.variables, o.variables(f, text(child(from, "prefix")), from.Line)...)
-			} else if ref != nil {
-				missing = append(missing, keyAt{name, ref.Line})
-			}
-		}
-		c.variables = append(c.variables, f.variablesOf(child(n, "env"))...)
+		c, missing := f.podContainer(root, n)
 		if !c.isBroker(true) {
 			continue
 		}
@@ -50,6 +38,23 @@ func (f *file) workload(root, pod *yaml.Node) {
 			f.addPods(nameOf(root), brokers, f.dataVolumes(spec, pod, n, c), pod, root.Line)
 		}
 	}
+}
+
+// podContainer returns the container n of a workload, and the sources of its variables that are not among the files.
+func (f *file) podContainer(root, n *yaml.Node) (c container, missing []keyAt) {
+	c = container{name: cmp.Or(nameOf(root), text(child(n, "name"))), image: text(child(n, "image")), line: n.Line}
+	c.command = []*yaml.Node{child(n, "command"), child(n, "args")}
+	for _, from := range items(child(n, "envFrom")) {
+		ref := firstChild(from, "configMapRef", "secretRef")
+		name := text(child(ref, "name"))
+		if o, ok := f.set.objects[objectKey{"ConfigMap", name}]; ok && child(from, "configMapRef") != nil {
+			c.variables = append(c.variables, o.variables(f, text(child(from, "prefix")), from.Line)...)
+		} else if ref != nil {
+			missing = append(missing, keyAt{name, ref.Line})
+		}
+	}
+	c.variables = append(c.variables, f.variablesOf(child(n, "env"))...)
+	return c, missing
 }
 
 // mountsConfig reports whether a pod mounts a ConfigMap, which may hold its server.properties. It warns of those that are

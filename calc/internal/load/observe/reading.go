@@ -235,9 +235,11 @@ func (r *reading) addSkipped(inv *inventory.Inventory, failed map[int]error) {
 func (r *reading) finish(inv *inventory.Inventory) *inventory.Inventory {
 	failed := r.failures()
 	r.addSkipped(inv, failed)
+	read := inv.Files
 	for i, s := range r.sources {
 		isListed := func(f inventory.File) bool { return f.Name == s.Name && f.Error != "" }
-		if err := failed[i]; err != nil && !slices.ContainsFunc(inv.Files, isListed) {
+		isOfDirectory := func(f inventory.File) bool { return f.Error == failed[i].Error() } // the reader gives it the directory's name
+		if err := failed[i]; err != nil && !slices.ContainsFunc(inv.Files, isListed) && !slices.ContainsFunc(read, isOfDirectory) {
 			format := inventory.Detect(s.Data, s.Name)
 			inv.Files = append(inv.Files, inventory.File{Name: s.Name, Format: format, Error: err.Error(), Document: &inventory.Document{Format: format, Err: err}})
 		}
