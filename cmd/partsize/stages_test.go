@@ -116,6 +116,10 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 		assert.LessOrEqual(t, utf8.RuneCountInString(title), len("# ")+100, title)
 		assert.NotRegexp(t, `>Without it<`, svg, line)
 
+		_, script, _ := runIn(t, strings.Fields("export "+e.line()+" --topic clicks")...)
+		_, script, _ = strings.Cut(strings.Join(strings.Fields(strings.ReplaceAll(script, "#", "")), " "), "Fullest disk:")
+		script, _, _ = strings.Cut(script, ".")
+
 		levels, hours := e.expected()
 		require.Len(t, b.Stages, len(levels), "%s: %v", line, b.Stages)
 		for _, s := range b.Stages {
@@ -132,6 +136,9 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 			assert.Contains(t, strings.Join(strings.Fields(report), " "), fmt.Sprintf("| %s | %s |", date, share), about)
 			if s.ID != "restore" || e.lasts > 0 { // one row has a restore without a load, and the level that it leads to
 				assert.Regexp(t, `[·▒▶] `+share, screen, about)
+			}
+			if e.restore > 0 {
+				assert.Contains(t, script, share, about)
 			}
 			if s.ID != "restore" {
 				assert.Contains(t, chart, share, about)

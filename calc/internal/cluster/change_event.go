@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -17,6 +18,18 @@ func NormalAt(d *Description) (last units.Millis) {
 		}
 	}
 	return last
+}
+
+// FreedLater returns what the cuts that wait for a load would delete if they were made today.
+func (delta *Delta) FreedLater() (all units.Bytes) {
+	for _, t := range delta.Topics() {
+		if t.cut.From > 0 {
+			t.Topic = DuringCut(t.Topic)
+			_, freed := t.Freed()
+			all = intmath.Add(all, freed)
+		}
+	}
+	return all
 }
 
 // OnlyLowersLimits reports whether the topics of a comparison keep their configs, apart from retention limits that fall.

@@ -16,10 +16,9 @@ func TestBlackFridayFromADashboard(t *testing.T) {
 	detail(t)
 	p := startChange(t)
 	p.typeAll("today.disk.used=45% today.disk.growth=2GB/day today.retention.ms=7d throughput.factor=3x throughput.for=4 throughput.in=10months")
-	p.waitText("#sentence .title", "full after 302 days")
-	p.waitText("main", "The load needs 129 %, and a disk is full on its third day")
-	p.waitText("main", "back at 61 %")
-	p.waitText(curve, "302 d")
+	p.waitText("#sentence .title", "A disk is full on day 3 of the load")
+	p.waitText(curve, "back to 61 %")
+	p.waitText(curve, "Today: 45 %")
 	p.waitText(curve, "129 %")
 	if os.Getenv("PARTSIZE_SHOTS") != "" {
 		p.saveScreenshots("black-friday")
@@ -32,15 +31,15 @@ func TestBlackFridayFromADashboard(t *testing.T) {
 	for _, key := range keys {
 		fix := `#fixes [data-key="` + key + `"]`
 		p.click(fix)
-		p.waitText("main", "The load peaks at")
+		p.waitText(curve, "Load peaks at")
 		p.waitIdle()
-		peak := regexp.MustCompile(`The load peaks at (7\d|80) %`).FindStringSubmatch(words("main"))
+		peak := regexp.MustCompile(`The load (?:peaks|fits) at (7\d|80) %`).FindStringSubmatch(words("main"))
 		require.NotNil(t, peak, "%s: %s", key, words("main"))
 		p.waitText(curve, peak[1]+" %")
 		marks := strings.ReplaceAll(words(curve), "Load peaks", ". Load peaks") // labels have no period between them
 		assert.NotRegexp(t, `(?i)(above|full)[^.]* after 30\d d`, words("#sentence")+marks, key)
 		p.click(fix)
-		p.waitText("#sentence .title", "full after 302 days")
+		p.waitText("#sentence .title", "A disk is full on day 3 of the load")
 	}
 }
 
@@ -53,13 +52,13 @@ func TestBlackFridayWithACutThatEnds(t *testing.T) {
 		return eval[string](p, fmt.Sprintf(`new Date(new Date().setDate(new Date().getDate() + %d)).toLocaleDateString("sv")`, days))
 	}
 	p.typeAll("throughput.in=" + date(45))
-	p.waitText(curve, "45 days load starts")
+	p.waitText(curve, "Load starts on "+date(45))
 	assert.Zero(t, p.count(field("retention.restore")))
 	p.typeAll("retention.ms=3d")
 	p.waitText("main", "The cut starts today, before the load")
 	p.waitText("main", "can return no earlier than 2 days after the load has ended")
 	p.typeAll("retention.restore=4")
-	p.waitText("#sentence .title", "full after")
+	p.waitText("#sentence .title", "after the load has ended")
 	p.typeAll("retention.restore=auto")
 	p.waitText("main", "Restored when the load ends, a disk would need 102 %")
 	p.waitText(curve, "restore")

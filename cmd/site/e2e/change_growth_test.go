@@ -25,7 +25,7 @@ func TestAChangeBesideAGrowthShowsItsLevelAndBothDates(t *testing.T) {
 			p.typeAll("today.retention.ms=7d retention.ms=5d")
 			saysAsCLI("retention=5d")
 			p.waitText("#picture", "After "+c.cut)
-			p.waitText("#picture", "Without it")
+			p.wait(`/Without|No change/.test($("#picture").textContent)`)
 
 			p.fill("retention.ms", "")
 			p.fill("disk", "6TB")

@@ -69,7 +69,7 @@ func TestASaleStartsOnALaterDay(t *testing.T) {
 	assert.Equal(t, "86 %", v.fill("throughput.in=10months").usage())
 	assert.Contains(t, v.chartSummary(), "Load starts in 10 months")
 	assert.Contains(t, v.text("picture"), "Load peaks at 86 %")
-	assert.Contains(t, v.text("picture"), "10 months above 80 %")
+	assert.Contains(t, v.text("picture"), "Today: 50 %")
 	assertKept(t, v)
 	assert.Equal(t, "70 %", v.fill("throughput.in=0").usage())
 	assert.NotContains(t, v.text("sentence"), "after the growth")

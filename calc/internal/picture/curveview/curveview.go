@@ -48,6 +48,7 @@ func Of(a *answer.Answer, plan *answer.Plan, c answer.PlanCase) chart.Outlook {
 	}
 	if o.Stages != nil {
 		o.from, o.End = o.aroundEvent()
+		o.Usage = atEnds(o.Usage) // a late event has only a few intervals
 	}
 	if o.IsChange {
 		o.Without = o.onAxis(o.Unchanged...)

@@ -2,6 +2,7 @@ package curveview
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -27,6 +28,17 @@ func (o *outlook) aroundEvent() (from, end units.Millis) {
 	return from, min(end, span*units.Millis(len(o.Changed)))
 }
 
+// atEnds returns the level at the end of each interval of a series that has their maximums. A falling one has that at its start.
+func atEnds(series []units.Bytes) []units.Bytes {
+	ends := slices.Clone(series)
+	for i := 1; i < len(series)-1; i++ {
+		if series[i] <= series[i-1] {
+			ends[i] = min(series[i], series[i+1])
+		}
+	}
+	return ends
+}
+
 func (o *outlook) isDuringEvent(at units.Millis) bool {
 	return o.Stages != nil && o.Stages.Starts() <= at && at <= o.Stages.Ends()
 }
@@ -45,7 +57,10 @@ func (o *outlook) markStages() {
 			m.Rank = chart.Essential
 			o.mark(m, fmt.Sprintf("Load starts %s, at %s", when, level), fmt.Sprintf("Load starts\n%s", when), fmt.Sprintf("Start\n%s", when))
 		case usage.StageCut:
-			m.Kind, m.Rank, m.At = chart.Peak, chart.Essential, s.At+o.End/100 // beside today's dot
+			m.Kind, m.Rank, m.At = chart.Peak, chart.Essential, s.At+o.End/10 // apart from today's dot
+			if restore := o.Stages.Of(usage.StageRestore); restore != nil {
+				m.At = min(m.At, (s.At+restore.At)/2)
+			}
 			text := fmt.Sprintf("With the cut: %s", level)
 			o.mark(m, text, text, level)
 		case usage.StagePeak:
@@ -63,7 +78,7 @@ func (o *outlook) markStages() {
 				o.markLater(m, s, fmt.Sprintf("Restore %s", o.sinceStart(s.At)), "restore")
 			}
 		case usage.StageAfter:
-			then := fmt.Sprintf("then %s", level)
+			then := fmt.Sprintf("back to %s", level)
 			if o.Undated {
 				o.mark(m, fmt.Sprintf("Afterwards %s", level), fmt.Sprintf("Afterwards\n%s", level))
 			} else {

@@ -50,10 +50,13 @@ func (c *Cluster) findEvent() *brief.Event {
 	switch {
 	case peak != nil:
 		if end != nil && end.At > 0 && end.At <= peak.At+r.span && peak.Used >= end.Ceiling.Of(peak.Size) {
-			e.Full = new(*end)
-			e.Full.At = r.withinInterval(end.At, end.Ceiling.Of(peak.Size))
+			e.FillsAt(r.withinInterval(end.At, end.Ceiling.Of(peak.Size)), end.Ceiling)
 		}
+		e.Deletes = r.delta.FreedLater()
 	case cut != nil:
+		if after := e.Stages.Of(usage.StageAfter); after != nil && e.Restore.Outcome == brief.RestoreNever && e.Restore.Level.Size > 0 {
+			e.Restore.Level = brief.Amount{Bytes: after.Used, Size: after.Size} // the search has tried another day
+		}
 		e.IsAtBest = slices.ContainsFunc(from.Topics(), func(t cluster.TopicChange) bool { return cluster.IsDiskUsage(t.Topic) && t.Dip().To > 0 })
 		if from.Settles && c.growth != nil && c.limit().Status(cut.Used, cut.Size) == brief.OK {
 			e.BelowUntil = r.future.Staying(r.cutLogs).Reaches(c.limit().Of(cut.Size) + 1)

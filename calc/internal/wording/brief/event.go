@@ -3,6 +3,7 @@ package brief
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -22,6 +23,8 @@ type Event struct {
 
 	LoadEnds units.Millis // 0 without a load
 	Full     *FullAt      // nil unless the load takes a disk to its ceiling
+	// Deletes is what a cut on a later day would delete of today's data, with all replicas, or 0.
+	Deletes units.Bytes
 	// BelowUntil is when the growth would take a disk above the limit if a cut without a load stayed, or 0.
 	BelowUntil units.Millis
 	IsAtBest   bool // that cut counts on data which only disk.used shows
@@ -207,9 +210,7 @@ func (e *Event) Fact(w Words, isAtBest bool) Part {
 	}
 	switch isAbove := e.Limit.Status(s.Used, s.Size) != OK; {
 	case e.Full != nil:
-		full := FillsUp{Disk: w.Say("a disk"), FullAt: *e.Full}
-		full.Within, full.during = false, e.dayOfLoad(w, e.Full.At)
-		return full
+		return FillsUp{Disk: w.Say("a disk"), FullAt: *e.Full}
 	case s.Kind == usage.StageCut && e.OnlyCuts && s.Used < today.Used && share != before:
 		return w.Say("the cut lowers the fullest disk from %s to %s, until you restore", before, level)
 	case s.Kind == usage.StageCut:
@@ -219,6 +220,36 @@ func (e *Event) Fact(w Words, isAtBest bool) Part {
 	default:
 		return w.Say("the load peaks at %s", level)
 	}
+}
+
+// Alarm returns what takes a disk above the limit: the load, or else what happens anyway.
+func (e *Event) Alarm(w Words) Part {
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && e.Limit.Status(peak.Used, peak.Size) != OK {
+		return e.Fact(w, false)
+	}
+	if apart := e.Apart(w); apart != nil {
+		return apart
+	}
+	return w.Say("the usage is above the %s limit in spite of the change", e.Limit)
+}
+
+// Levels returns the sentence with the level of each stage, for a text that has no table. It is empty for disks without a size.
+func (e *Event) Levels(w Words) Phrase {
+	var levels []Part
+	for _, s := range e.Stages {
+		if s.Used > 0 && s.Size > 0 {
+			levels = append(levels, w.Say("%s %s", strings.ToLower(e.Label(w, s)), format.Share(s.Used, s.Size)))
+		}
+	}
+	if levels == nil {
+		return Phrase{}
+	}
+	return w.Say("fullest disk: %s", w.Join(", ", levels...))
+}
+
+// FillsAt sets [Event.Full], whose words then count from the load.
+func (e *Event) FillsAt(at units.Millis, ceiling usage.Ceiling) {
+	e.Full = &FullAt{At: at, Ceiling: ceiling, during: e.dayOfLoad(Words{}, at)}
 }
 
 // dayOfLoad returns words such as "on day 3 of the load".

@@ -58,6 +58,9 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 	if len(steps) > most {
 		notes = append(notes, textfmt.Count(len(steps)-most, "more change", "more changes"))
 	}
+	if s.Kind == usage.StageStart && e.Deletes > 0 {
+		notes = append(notes, say(w.Say("today, that would be about %s", e.Deletes)))
+	}
 	if s.Kind == usage.StageCut && 0 < e.BelowUntil && e.BelowUntil <= e.Anyway.Within {
 		notes = append(notes, say(w.Say("if the cut stays, the disk passes the limit after %s", format.RoundedDown(e.BelowUntil))))
 	}
