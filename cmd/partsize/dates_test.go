@@ -117,7 +117,23 @@ func TestAnIncidentLeadsWithTheNextDays(t *testing.T) {
 	}
 	assert.Regexp(t, `deletes records Later disk=\S+TB, for 1 year of this growth Next`, wordsOfScreen(t, disks+"disk.used=93% disk.growth=60GB/day retention=7d"))
 
+	assert.NotContains(t, wordsOfScreen(t, disks+"disk.used=93% disk.growth=60GB/day retention=7d"), "Disk needed")
+	assert.Contains(t, wordsOfScreen(t, disks+"disk.used=93% disk.growth=60GB/day retention=7d --details"), "Disk needed")
+
 	const canWait = disks + "disk.used=85% disk.growth=5GB/day"
 	assert.Contains(t, briefOfLine(t, canWait+" retention=7d").Fixes[0].Settings[0], "disk=")
 	assert.NotContains(t, wordsOfScreen(t, canWait), asks)
+}
+
+const fourTopics = "brokers=6 disk=4TB replicas=3 disk.used=40% disk.growth=1GB/day retention=7d " +
+	"a:throughput=2MB/s b:throughput=1MB/s c:throughput=800kB/s d:throughput=700kB/s"
+
+func TestTheRestOfTheUsedSpaceIsNotCountedAsATopic(t *testing.T) {
+	assert.Contains(t, wordsOfScreen(t, "size today=steady-state "+fourTopics), "2 more topics and other data")
+}
+
+func TestEqualLoadsShareAPhrase(t *testing.T) {
+	const sale = "compare " + fourTopics + " --with for=4d in=45d a:throughput=3x "
+	assert.Contains(t, wordsOfScreen(t, sale+"b:throughput=3x"), "3 times the throughput of a and b for 4 days")
+	assert.Contains(t, wordsOfScreen(t, sale+"b:throughput=2x"), "2 times the throughput of b for 4 days")
 }
