@@ -17,6 +17,11 @@ func UnitsOf(a *core.Answer) Units {
 	return Units{format.SizesOf(disk, a.Scenario.Input().Given)}
 }
 
+// OnStorage returns the units in which the storage of an instance was specified, or u if its size does not tell.
+func (u Units) OnStorage(size units.Bytes) Units {
+	return Units{format.Sizes{Units: format.UnitsOf(size, u.sizes.Units), HasDisk: true}}
+}
+
 // Size formats a size with three digits, such as "6.51 TB".
 func (u Units) Size(b units.Bytes) string { return u.sizes.Size(b) }
 

@@ -3,6 +3,7 @@ package engine
 import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -41,6 +42,19 @@ func instanceChart(check *answer.Answer) *view.Chart {
 		return nil
 	}
 	return new(chart.Thresholds(new(report.DiskLevels(check.Instance.Disk))))
+}
+
+// reservedUnits returns the units of a reservation. If the service rejects it on either side, the headline has those of the storage.
+func (s *stage) reservedUnits(ofTopic answer.Units) answer.Units {
+	for _, player := range []*card.Player{s.player, s.trial} {
+		if player == nil {
+			continue
+		}
+		if _, account := player.DrawnSurroundings(); account != nil && account.Known && account.Over() > 0 {
+			return ofTopic.OnStorage(account.Storage)
+		}
+	}
+	return ofTopic
 }
 
 // overruled returns the disk of the request's service if that deletes segments before the simulation of the partition does, or else nil.

@@ -116,6 +116,16 @@ func TestOwnValueEndsOnlyTheObservationsOfAnExample(t *testing.T) {
 	assert.Equal(t, []string{"", "4d"}, []string{p.Text("produce"), p.Text("local.retention.ms")})
 }
 
+func TestReservationHasTheUnitsOfItsSummary(t *testing.T) {
+	t.Parallel()
+	for partitions, want := range map[string]string{"500": "5.02 GB", "12": "4.68 GiB"} {
+		p := openExample(t, "IBM")
+		p.Set("retention.bytes", "4GiB")
+		p.Set("partitions", partitions)
+		assert.Equal(t, want, figureText(get(p, view.LogPanel).Today, "reserved"), partitions)
+	}
+}
+
 func TestTryAtAService(t *testing.T) {
 	t.Parallel()
 	try := func(key, value string) *view.Trial {
