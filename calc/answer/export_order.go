@@ -167,8 +167,7 @@ func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
 	offer := s.in.Offer()
 	isRetention := func(changed export.Setting) bool { return changed.Key == "retention.ms" }
 	if s.in.OneRetention() != nil && slices.ContainsFunc(t.Diff(t.Before).Settings, isRetention) {
-		e.fail(fmt.Sprintf("The change is not exported, because this plan of %s has one retention time for all topics. "+
-			"Set it on the instance. A shorter one deletes the older records of every topic.", offer.Name))
+		e.fail(oneRetention(s) + " " + "Set it on the instance, where a shorter one deletes records of every topic. The change is not exported.")
 		return true
 	}
 	if offer == nil || !isOn(t.Before, tiering) || isOn(t.After, tiering) {
@@ -180,4 +179,9 @@ func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
 		e.warn(fmt.Sprintf("The change is not exported, because %s has its own rule. %s", offer.Name, rule.Says))
 	}
 	return hasRule
+}
+
+// oneRetention returns the sentence for a scenario with [scenario.Scenario.OneRetention].
+func oneRetention(s *Scenario) string {
+	return fmt.Sprintf("This plan of %s has one retention time for all topics.", s.in.Offer().Name)
 }

@@ -54,6 +54,9 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if r.newTopics != nil && format == KafkaTopics {
 		e.warn(advice.CreateKeepsExisting)
 	}
+	if r.newTopics != nil && r.source.in.OneRetention() != nil {
+		e.warn(oneRetention(r.source) + " " + "Set the longest on the instance, because a topic's own retention.ms does not apply.")
+	}
 	switch {
 	case err != nil || e.Needs != nil:
 	case r.guide != nil:
