@@ -103,8 +103,9 @@ func TestOnlyAFileSaysWhatATopicHasToday(t *testing.T) {
 		log.SetTry("retention.ms", "25d")
 		_, warnings := log.export(view.ExportCommand)
 		assert.Contains(t, warnings, c.undo, origin)
-		assert.Equal(t, c.undo == describe, strings.Contains(warnings, "According to your input, this raises"), "%s: %s", origin, warnings)
-		assert.NotContains(t, warnings, "permanently deletes", origin)
+		isUnstated := origin == "solved" || origin == "assumed"
+		assert.Equal(t, isUnstated, strings.Contains(warnings, "permanently deletes"), "%s: %s", origin, warnings)
+		assert.Equal(t, c.undo == describe && !isUnstated, strings.Contains(warnings, "According to your input, this raises"), "%s: %s", origin, warnings)
 	}
 }
 
