@@ -178,7 +178,8 @@ func (p *outlookPlot) curveOf(series []units.Bytes, kinds ...MarkKind) curve {
 	for _, m := range p.Marks { // a mark is more exact than the intervals around it
 		at, i := p.pointOf(m.At, m.Level), min(int(m.At/p.Span), len(points)-1)
 		near := points[max(i-1, 0):min(i+3, len(points))]
-		if slices.Contains(kinds, m.Kind) && at.x > 1 && slices.MinFunc(near, byHeight).y-tooth/2 <= at.y && at.y <= slices.MaxFunc(near, byHeight).y+tooth/2 {
+		isNear := slices.MinFunc(near, byHeight).y-tooth/2 <= at.y && at.y <= slices.MaxFunc(near, byHeight).y+tooth/2
+		if slices.Contains(kinds, m.Kind) && at.x > 1 && (isNear || p.StartsLate && m.Kind == After) { // a late axis has long intervals
 			pins = append(pins, at)
 		}
 	}
