@@ -75,7 +75,7 @@ func TestAChangeThatFitsHasBothDatesInOneFinding(t *testing.T) {
 	t.Parallel()
 	b := briefOfLine(t, "compare brokers=6 disk=4TB disk.used=92% disk.growth=10GB/day --with disk=12TB")
 	require.NotEmpty(t, b.Findings)
-	assert.Regexp(t, `^Without the change, a disk is full after 32.days.*With the change, .*full after 832.days`, b.Findings[0])
+	assert.Regexp(t, `^Without the change, a disk is full after 32.days.*With the change, .*full after 2\.2.years`, b.Findings[0])
 }
 
 func TestTheDateOfAGrowingDiskLeadsAlone(t *testing.T) {
