@@ -151,3 +151,11 @@ func TestUnexplainedSpaceIsNoTopicOfAPullRequest(t *testing.T) {
 		assert.NotRegexp(t, "records of `?topic\\b|Topic `?topic\\b|1 topic\\b|\"name\": \"topic\"", plainSpaces(out), format)
 	}
 }
+
+func TestNoFixOfAPullRequestNamesTheUnexplainedSpace(t *testing.T) {
+	t.Parallel()
+	args := slices.Concat([]string{"compare"}, brokerConfigs(t, 7, 30), strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=50% today=steady-state"))
+	fixes := judge(t, args...).Brief.Fixes
+	require.NotEmpty(t, fixes)
+	assert.Equal(t, []string{"retention.ms=11d"}, fixes[0].Settings)
+}
