@@ -88,8 +88,8 @@ func TestADroppedFolderHasTheAnswerOfTheCLI(t *testing.T) {
 	p := visit(t, "")
 	data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{filepath.Join(dir, "infra")}, DragOperationsMask: 1}
 	x, y := p.center("h1")
-	for _, kind := range []input.DispatchDragEventType{input.DragEnter, input.DragOver, input.Drop} {
-		p.do(input.DispatchDragEvent(kind, x, y, data))
+	for _, kind := range []input.DispatchDragEventType{input.DispatchDragEventTypeDragEnter, input.DispatchDragEventTypeDragOver, input.DispatchDragEventTypeDrop} {
+		call(p, input.DispatchDragEvent, input.DispatchDragEventParams{Type: kind, X: x, Y: y, Data: data})
 	}
 	p.waitText("#sentence", "not the brokers")
 	p.fill("today-brokers", "3")
