@@ -181,7 +181,7 @@ func TestADashboardSpeaksOfItsFields(t *testing.T) {
 	p.render()
 	p.enter(view.FactorKey, "11.2MB/s")
 	assert.Equal(t, "1.4x", p.shows(view.FactorKey))
-	for _, rate := range []string{"20MB/s"} {
+	for _, rate := range []string{"20MB/s", "8MB/s"} {
 		p.enter(view.TodayField(store.PerTopic), rate)
 		assert.Equal(t, "Some topics keep less", p.text("steady"), rate)
 		assert.Contains(t, control{p.main}.text(), "would store", rate)
@@ -192,5 +192,5 @@ func TestADashboardSpeaksOfItsFields(t *testing.T) {
 
 	p.handle(ui.Event{Act: "add-topic"})
 	p.render()
-	assert.Equal(t, "20MB/s", p.shows(view.TodayField(store.PerTopic)), "it still counts")
+	assert.Equal(t, "8MB/s", p.shows(view.TodayField(store.PerTopic)), "it still counts")
 }
