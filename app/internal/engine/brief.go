@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -202,11 +203,14 @@ func tables(a *answer.Answer) (all []view.Table) {
 	return all
 }
 
+// lineOfPaste matches the place of a warning in a paste, which has no file name to put a colon after.
+var lineOfPaste = regexp.MustCompile(`^(Pasted text[^:]*):(\d+): `) //text:no
+
 // warningNotices returns the first warnings of an answer.
 func warningNotices(warnings []string) (notices []view.Notice) {
 	const most = 8
 	for _, warning := range warnings[:min(len(warnings), most)] {
-		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(core.Printable(warning))))
+		notices = append(notices, view.Noticef(view.Warning, "%s", view.Sentence(lineOfPaste.ReplaceAllString(core.Printable(warning), "$1, line $2: "))))
 	}
 	if more := len(warnings) - most; more > 0 {
 		notices = append(notices, view.Noticef(view.Warning, "%s", fmt.Sprintf("%d more warnings are in the JSON under Export.", more)))

@@ -9,7 +9,7 @@ import (
 // empty disks, so they are left out.
 func (j *job) askForLoads(v *view.Plan) {
 	change := view.ChangeOf(j.Plan)
-	if change == nil || change.IsTyped() || v.Status != answer.StatusUnknown || view.HasVolume(j.Plan.Cluster) {
+	if change == nil || j.Plan.Extracts == nil || v.Status == answer.StatusOK || view.HasVolume(j.Plan.Cluster) {
 		return
 	}
 	hasLoad := len(j.Plan.Cluster.Only(view.UsedKey, "cluster.produce")) > 0
@@ -20,7 +20,7 @@ func (j *job) askForLoads(v *view.Plan) {
 			v.Needed = append(v.Needed, view.TodayField(view.RowField(row, "topic.produce")))
 		}
 	}
-	if !hasLoad && v.Needed != nil {
+	if !hasLoad && v.Needed != nil && v.Status == answer.StatusUnknown {
 		v.Cases, v.Course, v.Bars, v.Breakdown, v.Placements, v.UsageToday = nil, nil, nil, nil, nil, ""
 	}
 }

@@ -163,6 +163,9 @@ func (c *content) addPlan(p *ui.Page) {
 	if len(p.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
 	}
+	if p.Plan.Baseline != nil && view.TopicsOf(p.Plan) == nil && view.TopicsOf(p.Plan.Baseline) == nil { // a file must name its topics
+		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value != view.ExportCommand })
+	}
 	if p.ShowsFiles() && placesReplicas(p) {
 		c.formats = slices.Concat(stepFormats, c.formats)
 	} else if p.ViewName() == link.ClusterView {

@@ -90,7 +90,7 @@ func (d *Dialog) seriesContent() ui.Node {
 	s, scope := view.SeriesOf(r.Value()), cmp.Or(ui.If(r.OfPartition, store.PerPartition), store.PerTopic)
 	figure := func(label, value string) ui.Node { return ui.El("div", ui.El("dt", label), ui.El("dd", value)) }
 	var topic any
-	note, use := "It replaces the topic's throughput. Its other values stay.", "Use this series"
+	note, use := "It replaces the topic's throughput and its peak. The other values stay.", "Use this series"
 	if r.into == d.Page.Store {
 		topic = ui.Cell(view.Field{Key: seriesTopic, Label: "Which topic is it for?", Choices: r.topicChoices(), Text: r.row})
 	} else if r.into != nil {

@@ -117,6 +117,12 @@ func (v *View) usagePair(disk pair) pair {
 	if !usage.Today.IsOutput { // as it would be typed
 		usage.Today.Placeholder = cmp.Or(strings.Join(strings.Fields(usage.Today.Placeholder), ""), "% or size")
 	}
+	if v.plan.Extracts != nil && usage.Today.Placeholder == "" { // the files show no usage
+		usage.Today.Placeholder = unknown
+		if cases := v.answer.Cases; len(cases) > 0 && !v.isChanged && v.answer.Solved == nil && v.answer.Needed == nil {
+			usage.Today.Placeholder = cmp.Or(cases[0].Figure, unknown)
+		}
+	}
 	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
 		usage.Today.Note = "= " + share
 	} else if usage.Today.Problem != "" && v.hasBrokers() && view.IsSize(usage.Entry.Today) && view.IsSize(disk.Entry.Today) { // the core names a key that has no field here

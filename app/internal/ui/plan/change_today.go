@@ -32,6 +32,8 @@ var describing = append([]string{"kafka.version"}, link.InstanceKeys...)
 // defaultToday returns today's value of a setting that is not entered for a topic, or for the cluster.
 func (v *View) defaultToday(row int, key string) string {
 	switch {
+	case key == view.CheckInterval && view.InstanceOf(v.plan.Cluster).Service.Cleans: // it deletes once a day
+		return "1d" //text:no
 	case !link.IsTopicSetting(key):
 		return v.brokersToday(key)
 	case row != view.ClusterRow:
