@@ -30,9 +30,14 @@ func sentencesOfBrief(b answer.Brief) string {
 func daysUntilFull(t *testing.T, b answer.Brief) float64 {
 	t.Helper()
 	changed := regexp.MustCompile(`Without the change[^.]*`).ReplaceAllString(sentencesOfBrief(b), "")
-	said := regexp.MustCompile(`full after (\d+) days`).FindStringSubmatch(changed)
+	said := regexp.MustCompile(`full after ([\d.]+) (days|years)`).FindStringSubmatch(changed)
 	require.NotNil(t, said, sentencesOfBrief(b))
-	days, _ := strconv.ParseFloat(said[1], 64)
+	count, _ := strconv.ParseFloat(said[1], 64)
+	if said[2] == "days" {
+		return count
+	}
+	days := float64(b.Full.At) / (24 * 3600 * 1000)
+	assert.InDelta(t, days/365, count+0.05, 0.051, "the years are rounded down to a tenth: %s", changed)
 	return days
 }
 

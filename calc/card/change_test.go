@@ -22,7 +22,7 @@ func TestCardOfAChangeDrawsItsCurve(t *testing.T) {
 	for changed, marks := range map[string]string{
 		"topic.produce=2MB/s&retention.ms=12d":   "Today 66 %. Above 80 % after 3 d 9 h. Full after 8 d. Peak 104 %. With the change, it would end at 53 %.",
 		"topic.produce=2MB/s&retention.ms=8d":    "Today 66 %. Above 80 % after 3 d 9 h. Peak 87 %. With the change, it settles at 35 %.",
-		"throughput.factor=3x&throughput.for=4d": "With the change, it would reach 196 %.",
+		"throughput.factor=3x&throughput.for=4d": "Today 66 %. The load needs 196 %. Afterwards 66 %, after 7 d.",
 		"throughput.factor=1.2x":                 "Today 66 %. With the change, it settles at 79 %.",
 		"view=sizing&retention.ms=6d":            "Today 66 %. With the change, it settles at 80 %.",
 		"service=amazon-msk&view=service":        "Today 66 %. With the change, it stays at 66 %.",

@@ -291,13 +291,13 @@ func TestADistantDateOfAChangeIsNoWarning(t *testing.T) {
 	t.Parallel()
 	const today = "brokers=6 disk=4TB disk.used=45% disk.growth=2GB/day"
 	for line, dates := range map[string][]string{
-		"size " + today: {"1100", "700"}, // the date is the question
-		"compare " + today + " --with disk=3.5TB": {"850", "500"},
-		"compare " + today + " --with disk=4.5TB": {"900"},
+		"size " + today: {"3 years", "700 days"}, // the date is the question
+		"compare " + today + " --with disk=3.5TB": {"2.3 years", "500 days"},
+		"compare " + today + " --with disk=4.5TB": {"2.4 years"},
 		"compare " + today + " --with disk=7.8TB": nil,
 	} {
 		var said []string
-		for _, found := range regexp.MustCompile(`after (\d+) days`).FindAllStringSubmatch(outputOf(t, "%s", line), -1) {
+		for _, found := range regexp.MustCompile(`after ([\d.]+ (?:days|years))`).FindAllStringSubmatch(outputOf(t, "%s", line), -1) {
 			said = append(said, found[1])
 		}
 		assert.Equal(t, dates, said, line)
