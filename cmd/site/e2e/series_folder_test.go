@@ -35,6 +35,9 @@ func writeFiles(t *testing.T, dir string, files map[string]string) {
 func (p *tab) waitHeadlineOf(dir, arguments string) (headline string) {
 	p.t.Helper()
 	headline, _, _ = strings.Cut(outputOfCLI(p.t.(*testing.T), dir, arguments), "\n")
+	if _, level, hasLevel := strings.Cut(headline, " peaks "); hasLevel { // a plan of files has the broker's ID before it
+		headline = level
+	}
 	p.waitText("#sentence .title", headline)
 	p.waitIdle()
 	p.reload()
@@ -96,6 +99,7 @@ func TestADroppedFolderHasTheAnswerOfTheCLI(t *testing.T) {
 	p.fill("today-disk", "2TB")
 	p.fill("today-topics.0.topic.produce", "300kB/s")
 	p.waitHeadlineOf(dir, "cluster infra brokers=3 disk=2TB audit:throughput=300kB/s")
+	p.waitFor(`#sentence[data-verdict="ok"]`)
 	assert.NotContains(t, eval[string](p, `JSON.stringify([{...localStorage}, {...sessionStorage}])`), "hunter2")
 }
 
