@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"encoding/binary"
 	"fmt"
 	"os"
@@ -41,7 +42,7 @@ func TestRealBrokersCutARetentionAndRestoreIt(t *testing.T) {
 	require.Zero(t, exit, warnings)
 	require.NoError(t, os.WriteFile(script, []byte(text), 0o600))
 	step := func(argument string) string {
-		return c.shell(t, fmt.Sprintf(`export BOOTSTRAP_SERVER; sh %s %s 2>&1 || echo "failed"`, script, argument))
+		return c.shell(t, fmt.Sprintf(`export BOOTSTRAP_SERVER; sh %s %s --force 2>&1 || echo "failed"`, script, argument))
 	}
 
 	var loadEnds, highest atomic.Int64
@@ -64,7 +65,7 @@ func TestRealBrokersCutARetentionAndRestoreIt(t *testing.T) {
 	})
 	c.awaitWrites(t)
 
-	assert.Contains(t, step("restore"), "sale was left alone", "nothing has been cut yet")
+	assert.Contains(t, step("restore"), "Nothing to do for sale", "nothing has been cut yet")
 	began := time.Now()
 	require.NotContains(t, step("cut"), "failed")
 	cutAt := time.Now()
@@ -81,4 +82,76 @@ func TestRealBrokersCutARetentionAndRestoreIt(t *testing.T) {
 	assert.InDelta(t, int64(predicted), highest.Load(), disk/20)
 	c.checkRecords(t, w)
 	assert.Equal(t, before, c.shell(t, describe))
+}
+
+// The brokers have their default in hours, which no synonym of a topic's retention.ms shows.
+func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
+	const records, oldest, apart, short = 40, 97 * time.Hour, 2 * time.Hour, 48 * time.Hour
+	c := plannedCluster{kafkatest.Start(t, kafkatest.Options{Brokers: 1, Properties: []string{
+		"log.retention.check.interval.ms=1000", "log.initial.task.delay.ms=0", "log.retention.hours=120",
+	}})}
+	kafkatest.CreateTopic(t, c.Client, "inherits", [][]int32{{1}}, smallSegments)
+	kafkatest.CreateTopic(t, c.Client, "overrides", [][]int32{{1}}, smallSegments, "retention.ms=864000000")
+	topics := []string{"inherits", "overrides"}
+	for _, topic := range topics {
+		kafkatest.Produce(t, c.Client, topic, 0, records, 200_000, time.Now().Add(-oldest), apart)
+	}
+	const kafkaConfigs = `kafka-configs.sh --bootstrap-server "$BOOTSTRAP_SERVER" `
+	const describe = kafkaConfigs + "--describe --all --entity-type topics"
+	before := c.shell(t, describe)
+	dir := tree(t, "configs.txt", before)
+	exit, script, warnings := runIn(t, strings.Fields("export "+filepath.Join(dir, "configs.txt")+" brokers=1 disk=1TB partitions=1 replicas=1 throughput=1kB/s "+
+		"--with inherits:retention=2d overrides:retention=2d restore=3d new:throughput=1kB/s new:partitions=2")...)
+	require.Zero(t, exit, warnings)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "cut.sh"), []byte(script), 0o600))
+	step := func(argument string) string { // on any day
+		output := c.shell(t, fmt.Sprintf(`export BOOTSTRAP_SERVER; sh %s/cut.sh %s --force 2>&1 || echo "failed"`, dir, argument))
+		t.Log(output)
+		require.NotContains(t, output, "failed")
+		return output
+	}
+	checkRecords := func() {
+		time.Sleep(5 * time.Second) // several retention checks
+		const expired = int64((oldest-short)/apart) + 1
+		for _, topic := range topics {
+			first, count := readToOffset(t, c.Cluster, topic, records)
+			t.Logf("%s has %d records from offset %d; %d have expired", topic, count, first, expired)
+			assert.Positive(t, first, "the cut has deleted records of %s", topic)
+			assert.LessOrEqual(t, first, expired, topic)
+			assert.Equal(t, records-first, count, topic)
+		}
+	}
+
+	step("cut")
+	checkRecords()
+	step("restore")
+	after := c.shell(t, describe) // it has the new topic too
+	for block := range strings.SplitSeq(before, "All configs for topic ") {
+		assert.Contains(t, after, block)
+	}
+
+	assert.Contains(t, step("cut"), "Nothing to do for new")
+	c.shell(t, kafkaConfigs+"--alter --entity-type brokers --entity-default --add-config log.retention.ms=43200000")
+	assert.Contains(t, step("restore"), "inherits gets retention.ms=432000000 as an override, because the brokers' default is now 43200000")
+	checkRecords()
+}
+
+// readToOffset reads the only partition of a topic from its start, and returns the first offset and the number of records.
+func readToOffset(t *testing.T, c *kafkatest.Cluster, topic string, end int64) (first, count int64) {
+	start := map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}
+	client, err := kafkatest.NewClient(c.Address(1, kafkatest.Plaintext), kgo.ConsumePartitions(start))
+	require.NoError(t, err)
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	for next := int64(0); next < end; {
+		require.NoError(t, ctx.Err(), "%s ends at offset %d of %d", topic, next, end)
+		for _, r := range client.PollFetches(ctx).Records() {
+			if count == 0 {
+				first = r.Offset
+			}
+			count, next = count+1, r.Offset+1
+		}
+	}
+	return first, count
 }
