@@ -98,7 +98,16 @@ func (r *resolvedPlan) divideIntoSteps(e *Exported, cuts []exportedCut, restore 
 	for _, t := range e.undone {
 		e.addUndoCommands(t)
 	}
-	return script.Usage(restore.Outcome != brief.RestoreNever), nil
+	return textfmt.Sentences(script.Usage(restore.Outcome != brief.RestoreNever), leftOverride(script)), nil
+}
+
+// leftOverride returns "" if the input shows which topics have overrides of their own. Otherwise the restore removes none.
+func leftOverride(script advice.Script) string {
+	isUnclear := func(s advice.Setting) bool { return s.MayInherit || !s.Overridden && !s.Inherited }
+	if !slices.ContainsFunc(script.Topics, func(t advice.ScriptTopic) bool { return slices.ContainsFunc(t.Cut, isUnclear) }) {
+		return ""
+	}
+	return "The restore sets the old value as an override, even if the topic had inherited it."
 }
 
 // lacksRetention reports whether nobody has stated the retention time that is cut.
@@ -130,7 +139,8 @@ func (r *resolvedPlan) skippedUnread() string {
 		return ""
 	}
 	for _, p := range r.order.parts {
-		if p.change == nil || p.change.Read != nil || p.change.today.Complete || slices.Contains(in.TypedTopics(), p.topic) {
+		isListed := slices.Contains(in.Topics, p.topic) && !in.IsDiskUsage(p.topic)
+		if p.change == nil || p.change.Read != nil || p.change.today.Complete || isListed {
 			continue
 		}
 		for _, s := range p.change.advised() {

@@ -198,6 +198,7 @@ func TestExportOfARestoreSaysWhatTheInputCannotTell(t *testing.T) {
 		"\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"), 0o600))
 	_, script, _ := runIn(t, "export", listing, "--with", "clicks:retention=3d", "restore=2d")
 	assert.NotContains(t, script, "--delete-config", "an override that the topic has had must stay")
+	assert.Contains(t, script, "inherited")
 	assert.Contains(t, script, "--add-config retention.ms=864000000")
 	_, _, warnings := runIn(t, "export", listing, "--with", "clicks:retention=3d")
 	assert.Contains(t, warnings, "--delete-config retention.ms")
