@@ -139,7 +139,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return p.Exported, nil
 	}
 	p.addMetadata()
-	if format == KafkaTopics && s.in.Selected == "" && s.in.AddedTopics() != nil {
+	if format == KafkaTopics && s.in.Selected == "" && (s.in.AddedTopics() != nil || s.in.Document != nil) {
 		p.addUndescribed()
 	}
 	for _, t := range topics {

@@ -69,6 +69,9 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 // resolve adds the answer of the scenario's own question, if it has one.
 func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err error) {
 	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
+	if r.today != nil {
+		s.in = s.in.SparingTopics(r.today)
+	}
 	if s.in.DiskUsed() != "" && s.in.BeforeChange() != nil {
 		s = s.asToday()
 	}

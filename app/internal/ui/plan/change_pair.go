@@ -44,9 +44,11 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 	p.Today.Placeholder, p.Today.UnitOf = fallback, cmp.Or(e.Try, v.valueAbove(row, key))
 	p.Try.UnitOf = cmp.Or(e.Today, v.valueAbove(row, key))
 	p.Try.Look += " " + tried
-	switch {
+	switch spared := v.sparedByCut(row, key); {
 	case !v.change.Exists(row):
-		p.Today.Placeholder, p.Try.Placeholder = isNew, v.fallback(key)
+		p.Today.Placeholder, p.Try.Placeholder = isNew, cmp.Or(spared, v.fallback(key))
+	case spared != "":
+		p.Try.Placeholder, p.Entry.Follows = spared, ""
 	case e.Removed:
 		p.Try.Placeholder, p.Try.Look = isRemoved, p.Try.Look+" "+follows
 	case e.Follows != "":
@@ -72,6 +74,14 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 		}
 	}
 	return p
+}
+
+// sparedByCut returns the value that a topic keeps in spite of a cut for all topics that ends, or "".
+func (v *View) sparedByCut(row int, key string) string {
+	if row == view.ClusterRow {
+		return ""
+	}
+	return v.plan.SparedByCut(key)[v.plan.Topics[row].Label()]
 }
 
 func (v *View) columnField(name, text, label string) field {

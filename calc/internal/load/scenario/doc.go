@@ -11,7 +11,7 @@
 //   - The views are cluster.go, topic*.go, service*.go and metadata*.go.
 //   - Links are in link*.go and to_link.go, and plans in document*.go and form*.go. rules.go keeps the rules of their releases.
 //   - Disks are in disk_*.go and total_storage.go, and kept_disks.go carries their sizes through a change.
-//   - A change is read in changes.go, and joined to its baseline in compared.go. own_values.go and named_values.go find its topics.
+//   - A change is read in changes.go, and joined to its baseline in compared.go. own_values.go, named_values.go and cut_reach.go find its topics.
 //     load_end.go reads how long its throughput lasts. remembered.go keeps the work on today's side between the edits of a plan.
 //   - An export learns what exists from today.go, origin.go and export_*.go.
 //   - Missing, unused and invalid input is reported by gaps*.go, idle.go, overridden.go and problems.go.

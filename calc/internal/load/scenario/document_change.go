@@ -26,7 +26,7 @@ type plannedChange struct {
 // withChange notes today's cluster of a plan, and returns the plan without the factors of its throughputs. plain is the input
 // before any part of the plan was added.
 func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool) planfile.Document {
-	d = in.withPlannedDurations(d)
+	d = in.withPlannedDurations(planfile.WithSparedRows(d))
 	factor := d.Cluster.Get(planfile.FactorKey)
 	d.Cluster = d.Cluster.Without(planfile.FactorKey)
 	reject := func(key, value, problem, hint string) {

@@ -1,0 +1,60 @@
+package cluster
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file says which topics a cut without a topic's name leaves out. Its restore ends only the limits that it has lowered, so a topic
+// that keeps less, or a new one, would have the cut's limit permanently.
+
+// IsCutLimit reports whether [RestoreKey] can end a lower value of a topic config.
+func IsCutLimit(key string) bool {
+	return slices.Contains([]string{"retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes"}, key)
+}
+
+// ReachedTopic is a topic that has no value of its own in a change.
+type ReachedTopic struct {
+	Name  string
+	Today *core.Input // nil for a new topic
+}
+
+// SparedByCut returns the values that some topics keep, by name, in spite of a limit for all topics. It returns nil if that limit lowers
+// nothing, because it is then meant to stay. defaults are today's settings of a topic without its own.
+func SparedByCut(limit core.Pair, defaults core.Input, topics []ReachedTopic) map[string]string {
+	short := effect.Normalized(limit).Value
+	standard, _ := defaults.KafkaValue(limit.Key)
+	isCut, kept := effect.CompareKept(limit.Key, standard, short) > 0, map[string]string{}
+	for _, t := range topics {
+		if t.Today == nil {
+			kept[t.Name] = limitText(limit.Key, standard)
+			continue
+		}
+		old, _ := t.Today.KafkaValue(limit.Key)
+		order := effect.CompareKept(limit.Key, old, short)
+		if isCut = isCut || order > 0; order < 0 {
+			kept[t.Name] = limitText(limit.Key, old)
+		}
+	}
+	if !isCut {
+		return nil
+	}
+	return kept
+}
+
+// limitText returns a limit in Kafka's units as a user would type it.
+func limitText(key, value string) string {
+	n, err := strconv.ParseInt(value, 10, 64)
+	switch {
+	case err != nil || n <= 0:
+		return value
+	case strings.HasSuffix(key, ".ms"):
+		return units.Millis(n).Text()
+	}
+	return units.Bytes(n).ShortText()
+}

@@ -1,0 +1,23 @@
+package e2e
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestANewTopicBesideACutKeepsTheScriptAndTheOldRetention(t *testing.T) {
+	detail(t)
+	p := startChange(t)
+	p.run(recordExports)
+	p.typeAll("today.disk.used=55% today.retention.ms=7d today.replication.factor=3 throughput.factor=3x throughput.for=4d throughput.in=300d " +
+		"retention.ms=2d retention.restore=auto")
+	p.addTopic(0, "#.topic.produce=1MB/s #.partitions=6")
+	p.waitFor(field("topics.0.retention.ms") + `[placeholder="7d"]`)
+
+	p.click("#export")
+	p.click("#export-kafka-configs")
+	p.wait(`$("#export-text")?.value.includes("--create")`)
+	assert.Regexp(t, `(?s)\nnow\).*--config retention.ms=604800000 .*`+
+		`\ncut\).*-ge \d{8} .*--add-config retention.ms=172800000 .*\nrestore\).*-ge \d{8} .*--add-config retention.ms=604800000 `, p.export("#export-copy"))
+}
