@@ -385,8 +385,16 @@ func (p *Placement) newLayout(seed int64, dirsOf [][]int32) *layout {
 		seed: seed, dirsOf: dirsOf, partitionsOf: make([][]int32, len(p.Dirs)), internalIn: make([]int, len(p.Dirs)),
 		reassigned: map[reassignment][]delivery{},
 	}
-	for dir := range l.partitionsOf {
-		l.partitionsOf[dir] = make([]int32, 0, p.replicas/len(p.Dirs))
+	counts, all := make([]int, len(p.Dirs)), 0
+	for _, dirs := range dirsOf[:min(p.partitions, len(dirsOf))] {
+		for _, dir := range dirs {
+			counts[dir]++
+			all++
+		}
+	}
+	room := make([]int32, all)
+	for dir, count := range counts {
+		l.partitionsOf[dir], room = room[:0:count], room[count:]
 	}
 	for partition, dirs := range dirsOf {
 		for _, dir := range dirs {

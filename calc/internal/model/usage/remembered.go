@@ -75,22 +75,13 @@ type delivery struct {
 	partitions []int32
 }
 
-// deliveries returns the result of a reassignment. On the first call, reassign returns the partitions of each unit.
-func (l *layout) deliveries(r reassignment, reassign func() [][]int32) []delivery {
+// deliveries returns the result of a reassignment. Only the first call calculates it.
+func (l *layout) deliveries(r reassignment, reassign func() []delivery) []delivery {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	all, known := l.reassigned[r]
 	if !known {
-		received, receivers := reassign(), 0
-		for _, partitions := range received {
-			receivers += min(len(partitions), 1)
-		}
-		all = make([]delivery, 0, receivers)
-		for unit, partitions := range received {
-			if partitions != nil {
-				all = append(all, delivery{unit, partitions})
-			}
-		}
+		all = reassign()
 		l.reassigned[r] = all
 	}
 	return all

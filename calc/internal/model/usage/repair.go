@@ -18,6 +18,11 @@ type repair struct {
 	// Scratch space of [repair.store].
 	received      [][]int32 // by log directory
 	added, counts []int     // by log directory, and by broker
+	used          []int     // the log directories that have added logs
+	stored        []replica
+	receivers     []int32
+	starts        []int // by broker, of its moves in sorted
+	sorted        []move
 	logs          hashorder.Logs[move]
 }
 
@@ -33,6 +38,12 @@ type repairPlanner struct {
 
 // move is a new replica, and the index of the broker that receives it.
 type move struct{ partition, to int32 }
+
+// replica is a new replica in its log directory.
+type replica struct {
+	partition int32
+	dir       int
+}
 
 func (p *Placement) newRepair(l *layout) *repair { return &repair{Placement: p, placed: l} }
 
@@ -82,7 +93,41 @@ func (r *repair) replace(lost []int32) []move {
 
 // deliveries returns what each log directory or broker receives when only the replicas of lost brokers move.
 func (r *repair) deliveries(id reassignment, lost []int32) []delivery {
-	return r.placed.deliveries(id, func() [][]int32 { return r.byUnit(id.scope, r.storeReplaced(r.replace(lost))) })
+	return r.placed.deliveries(id, func() []delivery {
+		moves := r.replace(lost)
+		return r.delivered(id.scope, moves, r.storeReplaced(moves))
+	})
+}
+
+// delivered returns what each unit receives, in their order. It looks only at the brokers of the moves, because a cluster has as many
+// failures as brokers.
+func (r *repair) delivered(scope Scope, moves []move, byDir [][]int32) []delivery {
+	receivers := r.receiversOf(moves)
+	all := make([]delivery, 0, min(len(moves), len(r.Dirs)))
+	for _, broker := range receivers {
+		var ofBroker []int32
+		for dir, end := r.dirsOfBroker(int(broker)); dir < end; dir++ {
+			if scope == Broker {
+				ofBroker = append(ofBroker, byDir[dir]...)
+			} else if byDir[dir] != nil {
+				all = append(all, delivery{dir, byDir[dir]})
+			}
+		}
+		if ofBroker != nil {
+			all = append(all, delivery{int(broker), ofBroker})
+		}
+	}
+	return all
+}
+
+// receiversOf returns the brokers of some moves, ascending. The result is valid until the next call.
+func (r *repair) receiversOf(moves []move) []int32 {
+	r.receivers = r.receivers[:0]
+	for _, m := range moves {
+		r.receivers = append(r.receivers, m.to)
+	}
+	slices.Sort(r.receivers)
+	return slices.Compact(r.receivers)
 }
 
 // storeReplaced is [repair.store] for the replicas of lost brokers.
@@ -99,42 +144,56 @@ func (r *repair) storeReplaced(moves []move) [][]int32 {
 // Kafka: LogManager.nextLogDirs.
 func (r *repair) store(moves []move) [][]int32 {
 	if r.received == nil {
-		r.received, r.added, r.counts = make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs)), make([]int, len(r.Brokers))
+		r.received, r.added = make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs))
+		r.counts, r.starts = make([]int, len(r.Brokers)), make([]int, len(r.Brokers))
 	}
 	received, added, counts := r.received, r.added, r.counts
-	clear(received)
-	clear(added)
-	clear(counts)
+	for _, dir := range r.used {
+		received[dir], added[dir], counts[r.Dirs[dir].Broker] = nil, 0, 0
+	}
+	r.used = r.used[:0]
 	logs := func(dir int) int { return len(r.placed.partitionsOf[dir]) + r.placed.internalIn[dir] + added[dir] }
 	candidates := r.candidates()
 	for _, m := range moves {
 		counts[m.to]++
 	}
+	r.stored = r.stored[:0]
 	for _, m := range r.inCreationOrder(moves) {
 		dir := slices.MinFunc(candidates[m.to], func(a, b int) int { return logs(a) - logs(b) })
-		added[dir]++
+		if added[dir]++; added[dir] == 1 {
+			r.used = append(r.used, dir)
+		}
 		if int(m.partition) < r.partitions {
-			if received[dir] == nil {
-				received[dir] = make([]int32, 0, counts[m.to]/len(candidates[m.to])+1)
-			}
-			received[dir] = append(received[dir], m.partition)
+			r.stored = append(r.stored, replica{m.partition, dir})
 		}
 	}
-	for _, partitions := range received {
-		if len(partitions) > 1 {
-			slices.Sort(partitions)
+	room := make([]int32, len(moves)) // one allocation, because a layout keeps those of all failures
+	for _, s := range r.stored {
+		if received[s.dir] == nil {
+			received[s.dir], room = room[:0:added[s.dir]], room[added[s.dir]:]
 		}
+		received[s.dir] = append(received[s.dir], s.partition)
+	}
+	for _, dir := range r.used {
+		slices.Sort(received[dir])
 	}
 	return received
 }
 
-// inCreationOrder sorts the moves of one reassignment as their brokers create the logs.
+// inCreationOrder sorts the moves of one reassignment as their brokers create the logs. The result is valid until the next call.
 func (r *repair) inCreationOrder(moves []move) []move {
 	if len(r.Dirs) == len(r.Brokers) {
 		return moves // no broker has a choice
 	}
-	sorted := slices.Clone(moves)
-	slices.SortStableFunc(sorted, func(a, b move) int { return cmp.Compare(a.to, b.to) })
+	r.sorted = append(r.sorted[:0], moves...)
+	sorted, start := r.sorted, 0
+	for _, broker := range r.receiversOf(moves) {
+		r.starts[broker], start = start, start+r.counts[broker]
+	}
+	for _, m := range moves {
+		sorted[r.starts[m.to]] = m
+		r.starts[m.to]++
+	}
 	logs, first := &r.logs, 0 // first is that of the moves to one broker
 	for k, m := range sorted {
 		if k == first && r.counts[m.to] == 1 {

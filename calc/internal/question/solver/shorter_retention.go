@@ -105,6 +105,7 @@ func (s *solver) fitsWith(without *attempt, settings []core.Pair) bool {
 		return false
 	}
 	if s.target == Brokers {
+		other.anyBrokers = true
 		other.mostBrokers = max(2*without.workload.sizes.EvenBrokers(s.usageLimit(s.disk)), usage.ReasonableBrokers(0))
 	}
 	a, err := other.search()
