@@ -185,6 +185,8 @@ func TestWhatABoundDoubts(t *testing.T) {
 		{limited + "disk.used=30% throughput=2MB/s --with throughput=3x for=4d in=0 retention.bytes=69GB", "ok", "", "Otherwise"},
 		{steadyCluster + "disk.used=50% --with remote.storage.enable=true retention=10d local.retention.ms=8d", "ok", "", "cannot calculate"},
 		{steadyCluster + "topic.size=7TB throughput=1MB/s partitions=48 --with retention=3d throughput=2x", "unknown", `needs (9[89]|10[01]) %`, ""},
+		{"compare brokers=9 disk=4TB replicas=3 disk.used=74% retention=14d throughput=5.52MB/s partitions=108 today=steady-state " +
+			"--with retention=162h new:throughput=10.55MB/s new:retention=5d new:partitions=108", "tight", "Each fix holds if all used space", "figures apply"},
 		{steadyCluster + "disk.used=60% --with compression.ratio=3:1 retention=12d", "unknown", "follows this change", ""},
 		{limited + "disk.used=60% retention.bytes=120GB --with throughput=2x", "unknown", `has this size limit.* needs 12[01] %`, ""},
 		{limited + "disk.used=60% retention.bytes=100GB --with throughput=2x", "unknown", `has this size limit.* needs 12[01] %`, ""},
