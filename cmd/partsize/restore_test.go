@@ -171,7 +171,7 @@ func TestGuardsTonightsCutIsMildAndOnlyForADiskInDanger(t *testing.T) {
 		assert.Equal(t, c.fix, strings.Join(deleting, " "), c.line)
 	}
 	assert.NotRegexp(t, `disk=\d\d|brokers=\d\d`, wordsOfScreen(t, today+"disk.used=99% disk.growth=20GB/day"))
-	assert.Regexp(t, `disk=\d\d.*deletes records`, wordsOfScreen(t, today+"disk.used=93% disk.growth=20GB/day"), "with days left, a fix that keeps all records comes first")
+	assert.Regexp(t, `deletes records Later disk=\d`, wordsOfScreen(t, today+"disk.used=93% disk.growth=20GB/day"), "the fix for the next days comes first")
 }
 
 func TestGuardsARetentionFixDeletesNoMoreThanTheSolvedRetention(t *testing.T) {
@@ -223,7 +223,7 @@ func TestTheTimesOfAChangeAreReadOrRefused(t *testing.T) {
 		today + "throughput=3x for=4d restore=auto --for retention": "in place of the search",
 		sale + "restore=soon":                    "use auto",
 		today + "retention=14d retention.for=3d": "restore=3d",
-		today + "retention=9d restore=3d":        "only ends a shorter retention",
+		today + "retention=9d restore=3d":        "'steps=3d retention.ms=7d'",
 	} {
 		exit, _, problem := runIn(t, strings.Fields(line)...)
 		assert.Equal(t, 2, exit, line)
