@@ -261,7 +261,7 @@ func TestGuardsNoStepOfAScriptDeletesMoreThanItSays(t *testing.T) {
 			c := newCluster("orders", "clicks")
 			d := drawCut(r, c)
 			c.export(d.line)
-			story, original := d.line, c.overrides()
+			story, exported := d.line, map[string]int64{"orders@retention.ms": 7 * dayMs, "orders@retention.bytes": -1}
 			for range 6 {
 				if r.IntN(2) == 0 {
 					c.disturb(r)
@@ -279,7 +279,7 @@ func TestGuardsNoStepOfAScriptDeletesMoreThanItSays(t *testing.T) {
 					least := before[limit]
 					if announced, isCut := d.announced[limit]; isCut && (step == "cut" || step == "") {
 						least = min(least, announced)
-						if value, isOwn := own[limit]; isOwn && value != cmp.Or(original[limit], 7*dayMs) {
+						if value, isOwn := own[limit]; isOwn && value != exported[limit] {
 							assert.Equal(t, before[limit], after, "somebody else has set %s: %s", limit, story)
 						}
 					}
