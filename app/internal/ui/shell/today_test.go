@@ -45,7 +45,7 @@ func TestEachValueUnderTodayIsTheSimulatedOne(t *testing.T) {
 			t.Run(name, func(t *testing.T) { checkToday(t, inputs[name]) })
 		}
 	}
-	t.Run("broker defaults", func(t *testing.T) { checkToday(t, filesOf("kafka.yaml", strimziCluster)) })
+	t.Run("broker defaults", func(t *testing.T) { checkToday(t, filesOf("kafka.yaml", clusterOfStrimzi)) })
 }
 
 func checkToday(t *testing.T, files []view.File) {
@@ -106,7 +106,7 @@ func assertShows(t *testing.T, key, want, shown, of string) {
 	assert.True(t, isOpen || isSame(key, want, shown), "%s of %s is %s, but Today shows %q", key, of, want, shown)
 }
 
-const strimziCluster = `apiVersion: kafka.strimzi.io/v1beta2
+const clusterOfStrimzi = `apiVersion: kafka.strimzi.io/v1beta2
 kind: Kafka
 metadata: {name: prod}
 spec:
@@ -129,7 +129,7 @@ spec: {partitions: 6, replicas: 3}
 func TestATryForAllTopicsReplacesWhatTheyInherit(t *testing.T) {
 	t.Parallel()
 	p := newPaster(t, startPage)
-	p.open(view.File{Data: []byte(strimziCluster)})
+	p.open(view.File{Data: []byte(clusterOfStrimzi)})
 	p.complete()
 	today := p.verdict()
 	p.Enter("segment.bytes", "1GiB")
@@ -145,7 +145,7 @@ func TestATryForAllTopicsReplacesWhatTheyInherit(t *testing.T) {
 func TestNoLevelIsDrawnWithoutAnyLoad(t *testing.T) {
 	t.Parallel()
 	p := newPaster(t, startPage)
-	p.open(view.File{Data: []byte(strimziCluster)})
+	p.open(view.File{Data: []byte(clusterOfStrimzi)})
 	p.render()
 	assert.NotRegexp(t, `< 1|KiB`, control{p.main}.text())
 	assert.Contains(t, p.text("sentence"), "under Today")
