@@ -159,3 +159,14 @@ func TestNoFixOfAPullRequestNamesTheUnexplainedSpace(t *testing.T) {
 	require.NotEmpty(t, fixes)
 	assert.Equal(t, []string{"retention.ms=11d"}, fixes[0].Settings)
 }
+
+// A third replica adds 7 points to 58 %, and the growth adds 10 more in a year.
+func TestGuardsTheGrowthComesOnTopOfTheReplicasOfAPullRequest(t *testing.T) {
+	t.Parallel()
+	table := func(replicas string) string {
+		text := "topic,partitions,replicas,throughput,retention\norders,12,3,98GB/day,7d\nclicks,12," + replicas + ",396GB/day,2d\n"
+		return filepath.Join(tree(t, "topics.csv", text), "topics.csv")
+	}
+	j := judge(t, "compare", table("3"), "--before", table("2"), "brokers=3", "disk=4000GB", "disk.used=58%", "disk.growth=1GB/day")
+	assert.InDelta(t, 75, j.highest(), 1.5, j.Brief.Headline)
+}

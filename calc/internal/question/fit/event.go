@@ -1,6 +1,7 @@
 package fit
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -122,6 +123,9 @@ func (c *Cluster) onlyCuts() bool {
 	delta, today := cluster.DeltaOf(c.input.Description), c.BeforeChange()
 	if delta == nil || today == nil || delta.LoadEnds > 0 || c.Factors() != nil || c.Cluster.Capacity() != delta.Start.Capacity {
 		return false
+	}
+	if !slices.EqualFunc(c.Files, today.Files, func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }) {
+		return false // no setting shows what else they change
 	}
 	isOther := func(p core.Pair) bool {
 		key := names.WithoutTopic(p.Key)
