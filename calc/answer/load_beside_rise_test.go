@@ -130,7 +130,7 @@ func TestALoadIsNotBlamedForTheGrowth(t *testing.T) {
 	for change, isSaid := range map[[2]string]bool{{"12GB/day", "1.2x"}: true, {"12GB/day", "3x"}: true, {"1GB/day", "1.2x"}: false} {
 		b := changed(t, today+change[0], "for=2d throughput="+change[1])
 		assert.Equal(t, isSaid, strings.Contains(oneLine(b.Reading), "Apart from the load, a disk is above the 80 % limit after 73 days"), change)
-		assert.Contains(t, b.Headline, "The load ", change)
+		assert.NotContains(t, b.Headline, "73", "the headline is about the load: %v", change)
 	}
 }
 

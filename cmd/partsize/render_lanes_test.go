@@ -259,7 +259,7 @@ func (s *drawnShape) checkFigures(t *testing.T, isPrinted func(string) bool, hea
 	if s.namesFull() {
 		assert.LessOrEqual(t, plot.height, 1.25*(axis-s.full)+1, "the plot ends at 125 %%: %s", name)
 	}
-	assert.True(t, s.hasToday, name)
+	assert.True(t, s.hasToday || strings.Contains(all, "Today:"), "today has a dot, or before a late event a label: %s", name)
 	assert.GreaterOrEqual(t, onAxis, 2, name)
 	if date := firstDate.FindStringSubmatch(headline); date != nil {
 		assert.Contains(t, inShortUnits(all), " "+date[1], name)
