@@ -62,6 +62,7 @@ func (r *Result) JudgedBy(c *fit.Cluster) {
 
 // LedBy returns the draft of the disks with what only the draft of the change knows.
 func (r *Result) LedBy(d, own brief.Draft) brief.Draft {
+	d = r.namingUncounted(d)
 	verdict := d.Brief()
 	r.ofDisks, r.AboutDisks = verdict.Headline, []string{verdict.Cause}
 	d.Question, d.Figures, d.IsInFigures, d.Next, d.Price = own.Question, own.Figures, own.IsInFigures, own.Next, own.Price
@@ -75,6 +76,34 @@ func (r *Result) LedBy(d, own brief.Draft) brief.Draft {
 		} else if e.Rank == brief.Loss || e.Says != nil {
 			d.Add(e)
 		}
+	}
+	return d
+}
+
+// namingUncounted returns the draft of the disks. If a topic of unknown size changes, the new usage and the fixes say that they leave it out.
+func (r *Result) namingUncounted(d brief.Draft) brief.Draft {
+	changed := r.filter(func(t *Topic) bool { return t.Settings != nil || t.before == nil })
+	changed = slices.DeleteFunc(changed, func(t *Topic) bool { return !slices.Contains(r.uncounted, t.after) })
+	if len(changed) == 0 {
+		return d
+	}
+	w, without := d.Words(), withoutTopics(len(changed))
+	noted := func(text string) string { return w.Join("; ", brief.Text(text), brief.Text(without)).String() }
+	d, entries := d.Apart()
+	d.Bars, d.Rows = slices.Clone(d.Bars), slices.Clone(d.Rows)
+	for _, bars := range [][]brief.Bar{d.Bars, d.Rows} {
+		for i, bar := range bars {
+			if bar.Side == brief.WithTheChange {
+				bars[i].Note = noted(bar.Note)
+			}
+		}
+	}
+	for _, e := range entries {
+		e.Fixes = slices.Clone(e.Fixes)
+		for i, f := range e.Fixes {
+			e.Fixes[i].Effect, e.Fixes[i].Remarks = noted(f.Effect), append(slices.Clip(f.Remarks), without)
+		}
+		d.Add(e)
 	}
 	return d
 }

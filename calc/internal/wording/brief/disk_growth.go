@@ -129,7 +129,8 @@ type GrowthInLevels struct {
 
 // Phrase returns the sentence.
 func (g GrowthInLevels) Phrase(w Words) Phrase {
-	switch isSame := w.Units.Size(g.Observed) == w.Units.Size(g.Changed); {
+	isSlight := max(g.Observed, g.Changed)-min(g.Observed, g.Changed) < g.Observed/200 // such as "5 GB" and "5.00 GB"
+	switch isSame := isSlight || w.Units.Size(g.Observed) == w.Units.Size(g.Changed); {
 	case g.Time == 0 && isSame:
 		return Phrase{}
 	case g.Time == 0:

@@ -181,7 +181,7 @@ type OldRecord struct {
 	Delay     Delay
 	Retention units.Millis
 	Written   bool // its throughput is known, so the partition is not idle
-	Busy      bool // Retention is so short that a pause between two writes can empty the partition
+	Busy      bool // a pause in the writes can empty the partition, because Retention is short or the throughput is zero
 	IfQuieter bool // Age is slightly above Most, so a segment must have filled more slowly than at the specified throughput
 }
 
