@@ -50,6 +50,9 @@ func (e Exported) On(day time.Time) Exported {
 	steps, comment := c.daysOfSteps(), brief.Words{}.Sentences(c.Days(c.Origin))
 	if c.Planned > 0 && steps.LastCut != "" && steps.LastCut < calendar.Text(c.Today) {
 		comment = "The days for this cut have passed. If it is still in place, restore the old retention."
+		if c.Outcome == brief.RestoreNever {
+			comment = "The days for this cut have passed."
+		}
 	}
 	if e.script != nil {
 		dated := *e.script
@@ -91,15 +94,14 @@ func (c *datedCut) startNoEarlierThanToday() {
 // daysOfSteps returns the dates on which the steps of a script may run. From the day of the restore, a cut would delete records again.
 func (c datedCut) daysOfSteps() advice.CutDays {
 	days := advice.CutDays{Cut: c.DayAfter(c.CutAt)}
-	if c.Outcome == brief.RestoreNever {
-		return days
-	}
-	at := max(c.Planned, c.Safe)
+	at := max(c.Planned, c.Safe, c.Lowest)
 	restore := (at + units.Day - 1) / units.Day * units.Day
 	lastCut := restore - units.Day
 	if at-c.CutAt < 2*units.Day && at != restore { // the day depends on the hour of the cut, so both steps allow either
 		restore, lastCut = lastCut, restore
 	}
-	days.LastCut, days.Restore = c.DayAfter(lastCut), c.DayAfter(max(restore, c.CutAt))
+	if days.LastCut = c.DayAfter(lastCut); c.Outcome != brief.RestoreNever {
+		days.Restore = c.DayAfter(max(restore, c.CutAt))
+	}
 	return days
 }

@@ -352,7 +352,13 @@ func TestGuardsARetentionThatNeverFitsReturnsOnlyByForce(t *testing.T) {
 		cut := map[string]int64{"orders@retention.ms": 5 * dayMs}
 		c.expect(0, "cut", true, cut)
 		assert.Contains(c, c.expect(400, "restore", false, cut), "fill the disks")
-		c.expect(400, "restore --force", true, map[string]int64{"orders@retention.ms": 7 * dayMs})
+		restored := map[string]int64{"orders@retention.ms": 7 * dayMs}
+		c.expect(400, "restore --force", true, restored)
+
+		for _, day := range []int{3, 400} {
+			assert.Regexp(c, "last day for the cut.*--force", c.expect(day, "cut", false, restored))
+		}
+		c.expect(2, "cut", true, cut)
 	})
 }
 

@@ -133,12 +133,18 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 				assert.InDelta(t, hours[s.ID], hour, 1, about)
 			}
 			date := time.Date(2027, 1, 1+int(s.At/units.Day), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
-			assert.Contains(t, strings.Join(strings.Fields(report), " "), fmt.Sprintf("| %s | %s |", date, share), about)
-			if s.ID != "restore" || e.lasts > 0 { // one row has a restore without a load, and the level that it leads to
-				assert.Regexp(t, `[·▒▶] `+share, screen, about)
+			// One row has a restore and the level that it leads to, if there is no load, or if the old retention never fits.
+			last := b.Stages[len(b.Stages)-2:]
+			isMerged := last[0].ID == "restore" && last[1].ID == "after" && (e.lasts == 0 || last[0].NeverFits)
+			if isMerged && last[0].NeverFits && s.ID == "after" {
+				date = time.Date(2027, 1, 1+int(last[0].At/units.Day), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 			}
-			if e.restore > 0 {
-				assert.Contains(t, script, share, about)
+			if !isMerged || !s.NeverFits {
+				assert.Contains(t, strings.Join(strings.Fields(report), " "), fmt.Sprintf("| %s | %s |", date, share), about)
+			}
+			if !isMerged || s.ID != "restore" {
+				assert.Regexp(t, `[·▒▶] `+share, screen, about)
+				assert.True(t, e.restore == 0 || s.NeverFits || strings.Contains(script, share), "%s: %s", about, script)
 			}
 			if s.ID != "restore" {
 				assert.Contains(t, chart, share, about)
@@ -181,6 +187,17 @@ func TestGuardsARestoreThatNeverFitsIsNoPlan(t *testing.T) {
 		report = strings.Join(strings.Fields(report), " ")
 		assert.Equal(t, neverFits, strings.Contains(report, "| If restored |"), report)
 		assert.Equal(t, !neverFits, strings.Contains(report, "retention time becomes 7 days"), report)
+	}
+}
+
+func TestGuardsARestoreThatNeverFitsShowsTheLevelThatItLeadsTo(t *testing.T) {
+	t.Parallel()
+	const today = "brokers=6 disk=2TB replicas=3 disk.used=91% orders:throughput=4MB/s orders:retention=7d orders:partitions=24 --with orders:retention=3d "
+	for _, change := range []string{"restore=5d", "restore=auto", "orders:throughput=1.2x for=2d restore=6d"} {
+		assert.Regexp(t, `If restored \S+ 91 %`, wordsOfScreen(t, "compare "+today+change))
+		assert.Regexp(t, `\| If restored \|[^|]*\|[^|]*\| 91 % \|`, wordsOfScreen(t, "compare "+today+change+" --format md"))
+		_, script, _ := runIn(t, strings.Fields("export "+today+change)...)
+		assert.Regexp(t, `if restored 91\W%\.`, strings.ReplaceAll(script, "\n# ", " "))
 	}
 }
 

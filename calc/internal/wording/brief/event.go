@@ -107,10 +107,28 @@ func (e *Event) When(w Words, s usage.Stage) Phrase {
 	}
 }
 
+// refillOf returns the stage to which a restore leads, if one row has both: the restore itself still has the level of the cut. Beside a load,
+// that is only so if the old retention never fits, because a low level would then invite the restore. Otherwise it returns nil.
+func (e *Event) refillOf(s usage.Stage) *usage.Stage {
+	i := slices.Index(e.Stages, s) + 1
+	if s.Kind != usage.StageRestore || e.LoadEnds > 0 && !s.NeverFits || i == len(e.Stages) || e.Stages[i].Kind != usage.StageAfter {
+		return nil
+	}
+	return &e.Stages[i]
+}
+
+// refilled returns words such as "refilled after 9 d". They are empty if that time is unknown.
+func (e *Event) refilled(w Words, after usage.Stage) Phrase {
+	if e.Since(after) == "" {
+		return Phrase{}
+	}
+	return w.Say("refilled %s", e.When(w, after))
+}
+
 // Rows returns the stages as the bars of a screen. rising are the [Draft.Rows] of a usage that never stops rising, or nil. The first has
 // the future without the change.
 func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
-	for _, s := range e.Stages {
+	for i, s := range e.Stages {
 		row := Bar{Label: e.Label(w, s), Peak: s.Used, Size: s.Size, Aside: true, Note: e.note(w, s).String()}
 		if e.Enlarged.Today > 0 {
 			row.Size, row.Enlarged = e.MaxSize, Enlargement{Today: s.Size, AtPeak: s.Size}
@@ -126,9 +144,9 @@ func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
 				continue
 			}
 		case usage.StageAfter:
-			if e.LoadEnds == 0 { // the restore still has the level of the cut, so one row says both
+			if e.refillOf(e.Stages[i-1]) != nil {
 				restore := &rows[len(rows)-1]
-				row.Label, row.Note = restore.Label, w.Say("%s; refilled %s", restore.Note, e.When(w, s)).String()
+				row.Label, row.Note = restore.Label, w.Join("; ", Text(restore.Note), e.refilled(w, s)).String()
 				rows = rows[:len(rows)-1]
 			}
 		case usage.StagePeak, usage.StageCut:
@@ -236,9 +254,14 @@ func (e *Event) Alarm(w Words) Part {
 // Levels returns the sentence with the level of each stage, for a text that has no table. It is empty for disks without a size.
 func (e *Event) Levels(w Words) Phrase {
 	var levels []Part
-	for _, s := range e.Stages {
-		if s.Used > 0 && s.Size > 0 {
-			levels = append(levels, w.Say("%s %s", strings.ToLower(e.Label(w, s)), format.Share(s.Used, s.Size)))
+	for i := 0; i < len(e.Stages); i++ {
+		s := e.Stages[i]
+		label := strings.ToLower(e.Label(w, s))
+		if after := e.refillOf(s); after != nil {
+			s, i = *after, i+1
+		}
+		if s.Used > 0 && s.Size > 0 && !s.NeverFits { // the level at which such a restore starts says nothing of its harm
+			levels = append(levels, w.Say("%s %s", label, format.Share(s.Used, s.Size)))
 		}
 	}
 	if levels == nil {

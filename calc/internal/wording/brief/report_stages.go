@@ -24,7 +24,13 @@ func (r *report) stages() {
 		if !e.HidesTime(s) {
 			date = r.dayAfter(s.At)
 		}
-		t.Add(e.Label(w, s), text(format.SpellOut(e.When(w, s).String())), date, r.level(Amount{Bytes: s.Used, Size: s.Size}), r.atStage(e, s))
+		label, when := e.Label(w, s), text(format.SpellOut(e.When(w, s).String()))
+		if after := e.refillOf(s); after != nil && s.NeverFits { // it is no plan, so its row has the level to which it would lead
+			note := w.Join("; ", Text(r.atStage(e, s)), Text(text(format.SpellOut(e.refilled(w, *after).String()))))
+			t.Add(label, when, date, r.level(Amount{Bytes: after.Used, Size: after.Size}), note.String())
+			break
+		}
+		t.Add(label, when, date, r.level(Amount{Bytes: s.Used, Size: s.Size}), r.atStage(e, s))
 	}
 	r.m.Table(withoutEmptyColumns(t))
 }
