@@ -23,6 +23,7 @@ type block struct {
 	export.Layout
 	before, text, after string // together they are the file; text has the comments above the resource
 	hasEnvironments     bool   // a .tfvars file is one of several that the resource can be applied with
+	ownPlace            string // where the values of the one topic are, if others can share the resource
 }
 
 // isInCalledModule reports whether a topic of a Terraform file gets its values from the call of a module.
@@ -69,7 +70,12 @@ func (d *Declaration) findBlock(file string, isCalled bool) {
 			return
 		}
 		start := r.Start.Byte - len(commentsAbove.FindString(file[:r.Start.Byte]))
-		resource := &block{layout, file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment)}
+		resource := &block{layout, file[:start], file[start:r.End.Byte], file[r.End.Byte:], slices.ContainsFunc(d.files.Sources, isEnvironment), ""}
+		if repeatedBy(b.Body) != "" {
+			resource.ownPlace = "its own entry"
+		} else if isCalled {
+			resource.ownPlace = "its own call of the module"
+		}
 		d.resource, d.obstacle = resource, resource.obstacle(b.Body, file)
 		d.removesUnlisted = b.Labels[0] == "kafka_topic"
 		if isCalled {
@@ -78,12 +84,20 @@ func (d *Declaration) findBlock(file string, isCalled bool) {
 	}
 }
 
-// obstacle returns the reason why no edit of a resource is safe, or nil.
-func (b *block) obstacle(body *hclsyntax.Body, file string) error {
+// repeatedBy returns the argument with which one resource declares several topics, or "".
+func repeatedBy(body *hclsyntax.Body) string {
 	for _, name := range []string{"for_each", "count"} {
 		if body.Attributes[name] != nil {
-			return fmt.Errorf("it uses %s, so an edit can change other topics", name)
+			return name
 		}
+	}
+	return ""
+}
+
+// obstacle returns the reason why no edit of a resource is safe, or nil.
+func (b *block) obstacle(body *hclsyntax.Body, file string) error {
+	if name := repeatedBy(body); name != "" {
+		return fmt.Errorf("it uses %s, so an edit can change other topics", name)
 	}
 	for _, inner := range body.Blocks {
 		if inner.Type == "dynamic" && slices.Contains(inner.Labels, b.Config) {
@@ -135,13 +149,17 @@ func (b *block) notation(e core.Pair) (name, value string, ok bool) {
 
 func (b *block) line(e core.Pair) string {
 	name, value, ok := b.notation(e)
-	switch {
-	case !ok:
-		return kafkaLine(e)
-	case e.Key == Partitions:
-		return name + " = " + value
+	line := name + " = " + value
+	if !ok {
+		line = kafkaLine(e)
 	}
-	return fmt.Sprintf("%s = %s (in %s)", name, value, b.Config)
+	switch {
+	case b.ownPlace != "":
+		return fmt.Sprintf("%s through %s. In the resource itself, the value would reach every topic.", line, b.ownPlace)
+	case !ok || e.Key == Partitions:
+		return line
+	}
+	return fmt.Sprintf("%s (in %s)", line, b.Config)
 }
 
 // set returns the text of the resource with one edit.
