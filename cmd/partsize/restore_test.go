@@ -174,6 +174,27 @@ func TestGuardsTonightsCutIsMildAndOnlyForADiskInDanger(t *testing.T) {
 	assert.Regexp(t, `deletes records Later disk=\d`, wordsOfScreen(t, today+"disk.used=93% disk.growth=20GB/day"), "the fix for the next days comes first")
 }
 
+func TestGuardsTonightsCutOfATieredTopicIsItsLocalRetention(t *testing.T) {
+	t.Parallel()
+	const (
+		disks = "brokers=3 disk=1TB replicas=3 disk.used=93% "
+		all   = "remote.storage.enable=true retention=30d "
+		named = "t:remote.storage.enable=true t:local.retention=2d t:retention=30d t:throughput=5MB/s t:partitions=12 today=steady-state "
+	)
+	for _, today := range []string{all + "local.retention=2d disk.growth=60GB/day", all + "local.retention=2d", all + "disk.growth=60GB/day", named + "disk.growth=60GB/day"} {
+		fix := briefOfLine(t, "size "+disks+today).Fixes[0]
+		require.Len(t, fix.Settings, 1, today)
+		assert.Contains(t, fix.Settings[0], "local.retention.ms=", today)
+		assert.False(t, fix.DeletesRecords, today)
+		screen := wordsOfScreen(t, "size "+disks+today)
+		assert.NotContains(t, screen, "add today's retention", today)
+		assert.Regexp(t, `--with (\\ )?`+fix.Settings[0], screen)
+		after := briefOfLine(t, "compare "+disks+today+" --with horizon=7d "+fix.Settings[0])
+		assert.NotContains(t, []string{answer.StatusTight, answer.StatusFails}, after.Status, "%s: %s", today, after.Headline)
+	}
+	assert.Contains(t, wordsOfScreen(t, "size "+disks+strings.Replace(named, "5MB/s", "100kB/s", 1)+"disk.growth=60GB/day"), "add today's retention of the other data")
+}
+
 func TestGuardsARetentionFixDeletesNoMoreThanTheSolvedRetention(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(211, 2))
