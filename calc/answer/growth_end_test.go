@@ -161,7 +161,11 @@ func TestAYoungLogLevelsOff(t *testing.T) {
 				b := a.Brief()
 				if top > 100 {
 					assertDays(t, g.daysLeft(), b.Headline, fullAfterDays)
-					disk := figureIn(t, b.Fixes[0].Settings[0], `disk=([\d.]+)TB`) * 1000
+					purchase := b.Fixes[0]
+					if isIncident := g.used >= 90 || g.daysLeft() <= 7; isIncident && strings.HasPrefix(purchase.Settings[0], "retention") {
+						purchase = b.Fixes[1] // it follows the cut for the next days
+					}
+					disk := figureIn(t, purchase.Settings[0], `disk=([\d.]+)TB`) * 1000
 					assert.InEpsilon(t, float64(g.gigabytes)*top/80, disk, 0.1, today)
 					continue
 				}
