@@ -66,6 +66,6 @@ func (s *solver) diskSum(a *attempt, unit format.Unit) []Line {
 	default:
 		lines[0].Label = fmt.Sprintf("%s ÷ brokers", total)
 	}
-	lines = append(lines, s.diskLines(r, a, sum, s.neededDisk(a, r.deciding()))...)
+	lines = append(lines, s.diskLines(r, a, sum, s.neededDisk(a, s.summed(r)))...)
 	return slices.DeleteFunc(lines, func(l Line) bool { return l.Kind == "peak" || l.roundsToZero() })
 }
