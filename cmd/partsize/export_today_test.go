@@ -28,7 +28,9 @@ func TestUndoUsesOnlyValuesThatWereRead(t *testing.T) {
 		_, _, warnings := runWords(t, "export --topic ledger "+baseline+" retention.ms=25d segment.ms=1h")
 		assert.Contains(t, warnings, undo, baseline)
 		assert.Equal(t, undo == restores, strings.Contains(warnings, "--alter"), baseline)
-		assert.Contains(t, warnings, "permanently deletes", baseline)
+		isRaised := strings.HasSuffix(baseline, "plan.csv") // only the table states a shorter retention that no listing contradicts
+		assert.Equal(t, !isRaised, strings.Contains(warnings, "permanently deletes"), baseline)
+		assert.Equal(t, isRaised, strings.Contains(warnings, "this raises retention.ms of topic ledger from 1 day to 25 days"), baseline)
 	}
 }
 
