@@ -58,14 +58,14 @@ func TestDeclaredTopicsGetOnlyTheirChangedLines(t *testing.T) {
 	check := func(when string) {
 		assert.Equal(t, headline, b.headline(), when)
 		for format, end := range map[string]string{
-			view.ExportCommand:   "--entity-name orders \\\n  --add-config retention.ms=864000000\n",
-			view.ExportStrimzi:   "\nspec:\n  config:\n    retention.ms: \"864000000\"\n",
-			view.ExportTerraform: "\n  # in config:\n    \"retention.ms\" = \"864000000\"\n",
+			view.ExportCommand: "--entity-name orders \\\n  --add-config retention.ms=864000000\n",
+			view.ExportStrimzi: "\nspec:\n  config:\n    retention.ms: \"864000000\"\n",
 		} {
 			text := b.exportedPlan(format)
 			assert.True(t, strings.HasSuffix(text, end), "%s: %s", when, text)
 			assert.NotRegexp(t, "clicks|--create|kind:|min.insync", text, when)
 		}
+		assert.Empty(t, b.exportedPlan(view.ExportTerraform), "%s: Strimzi applies the topic", when)
 	}
 	check("pasted")
 	assert.False(t, b.IsUnsaved())

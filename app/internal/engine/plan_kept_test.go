@@ -244,7 +244,11 @@ func TestAListingKeepsTheEnteredConfig(t *testing.T) {
 	}
 	p.SetTry("retention.ms", "5d")
 	log, _ := p.scannedLog()
-	assert.Regexp(t, "permanently deletes", log.Try.Command.Warnings, "only a file says what the topic has today")
+	assert.Regexp(t, "According to your input, this raises retention.ms", log.Try.Command.Warnings)
+	assert.NotRegexp(t, "permanently", log.Try.Command.Warnings)
+	p.SetTry("retention.ms", "3d")
+	log, _ = p.scannedLog()
+	assert.Regexp(t, "permanently", log.Try.Command.Warnings)
 }
 
 func TestKeptPlansHaveDifferentTitles(t *testing.T) {

@@ -51,12 +51,12 @@ func TestSnapshotPlanAboveItsLimitHasAFix(t *testing.T) {
 	t.Parallel()
 	shown := panelOf(t, view.PlanFixesPanel, examplePlan(t, ""))
 	require.Len(t, shown.Fixes, 2)
-	assert.Contains(t, shown.Fixes[0].Effect, "30 d only")
-	assert.Regexp(t, "^Retention size of .* per partition for audit", shown.Fixes[1].Label)
-	assert.Equal(t, "Deletes records", shown.Fixes[1].Caution)
+	assert.Regexp(t, "^Retention size of .* per partition for audit", shown.Fixes[0].Label, "the disk is full within seven days")
+	assert.Equal(t, "Deletes records", shown.Fixes[0].Caution)
+	assert.Contains(t, shown.Fixes[1].Effect, "30 d only")
 
 	fixed := examplePlan(t, "")
-	fixed.Topics[1].Settings = view.Pairs{{Key: "retention.bytes", Value: link.Decode(shown.Fixes[1].Value)[0].Value}}
+	fixed.Topics[1].Settings = view.Pairs{{Key: "retention.bytes", Value: link.Decode(shown.Fixes[0].Value)[0].Value}}
 	assert.Regexp(t, `^The change deletes records of audit\. The data fits at 7\d %`, plain(panelOf(t, view.PlanPanel, fixed).Headline))
 }
 

@@ -53,7 +53,7 @@ func TestEachTopicEndsItsOwnLoad(t *testing.T) {
 	assertKept(t, v)
 
 	v = withOrders(t).click("Add a topic").fill("topics.1.topic.name=history topics.1.topic.produce=4TB/day topics.1.retention.ms=30 topics.1.throughput.for=2")
-	assert.Contains(t, v.text("sentence"), "full after")
+	assert.Contains(t, v.text("sentence"), "full on day 2 of the load")
 	assertKept(t, v)
 	assert.Regexp(t, "^(79|80) %", v.click("End the load on history").usage())
 }
