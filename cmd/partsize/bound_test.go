@@ -181,6 +181,7 @@ func TestWhatABoundDoubts(t *testing.T) {
 		{steadyCluster + "disk.used=60% --with retention=3d throughput=2x " + unrelated, "unknown", `at least (59|60) %`, "cannot calculate"},
 		{steadyCluster + "disk.used=30% --with retention=3d throughput=2x " + unrelated, "ok", "", "Otherwise"},
 		{steadyCluster + "disk.used=30% --with retention=3d throughput=2x segment.jitter.ms=1min segment.index.bytes=5MiB " + unrelated, "unknown", "cannot calculate", ""},
+		{steadyCluster + "disk.used=30% --with retention=3d throughput=2x segment.jitter.ms=0 disk.sparse.files=true " + unrelated, "ok", "", "cannot calculate"},
 		{limited + "disk.used=50% throughput=3.3MB/s --with throughput=3x for=4d in=0 retention.bytes=115GB", "unknown", "follows this change", ""},
 		{limited + "disk.used=30% throughput=2MB/s --with throughput=3x for=4d in=0 retention.bytes=69GB", "ok", "", "Otherwise"},
 		{steadyCluster + "disk.used=50% --with remote.storage.enable=true retention=10d local.retention.ms=8d", "ok", "", "cannot calculate"},
