@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
@@ -237,6 +238,7 @@ var planShapes = []func(*planner){
 	},
 	func(p *planner) { // a sale on a dashboard's figures
 		p.typeAll(0, todaysDisks+"today:disk.used=45% today:retention.ms=7d throughput.factor=3x throughput.for=4d")
+		p.typeAll(0, "throughput.in="+time.Now().AddDate(0, 0, 30).Format(time.DateOnly))
 	},
 	func(p *planner) { // growing disks
 		p.typeAll(0, todaysDisks+"today:disk.used=62% today:disk.growth=2GB/day disk=800GB")
