@@ -3,6 +3,7 @@ package core
 import (
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -56,10 +57,12 @@ func SummarizeSeries(series string, steps int) (s SeriesSummary, ok bool) {
 		}
 	}
 	s.Curve = make([]int, steps)
-	stepAt := func(at units.Millis) int { return min(int(float64(at)/float64(s.Period)*float64(steps)), steps-1) }
+	stepAt := func(at units.Millis) int {
+		return min(int(intmath.MulDiv(int64(at), int64(steps), int64(s.Period))), steps-1)
+	}
 	for i, p := range points[:len(points)-1] {
 		for step := stepAt(p.at); step <= stepAt(points[i+1].at-1) && !p.rate.Zero(); step++ {
-			s.Curve[step] = max(s.Curve[step], int(100*ratioOf(p.rate, s.Peak)))
+			s.Curve[step] = max(s.Curve[step], int(permilleOf(p.rate, s.Peak)/10))
 		}
 	}
 	return s, true
@@ -77,8 +80,7 @@ func measuredPoints(points []ratePoint) []ratePoint {
 	start, earlier := last.at-last.repeat, last.at-2*last.repeat
 	measured := w.entriesUntil(start - 1)
 	isCoarser := len(w.series)-measured < measured-max(w.entriesUntil(earlier)-1, 0)
-	const rounding = 0.001
-	if r := ratioOf(meanRate(points, start, last.at), meanRate(points, earlier, start)); !isCoarser || r < 1-rounding || r > 1+rounding {
+	if r := permilleOf(meanRate(points, start, last.at), meanRate(points, earlier, start)); !isCoarser || r < 999 || r > 1000 {
 		return points
 	}
 	return append(points[:measured:measured], ratePoint{at: start})
@@ -94,10 +96,11 @@ func meanRate(points []ratePoint, from, to units.Millis) (mean units.Rate) {
 	return mean
 }
 
-// ratioOf returns a/b, or 0 if b is zero.
-func ratioOf(a, b units.Rate) float64 {
+// permilleOf returns a/b in thousandths, or 0 if b is zero.
+func permilleOf(a, b units.Rate) int64 {
 	if b.Zero() {
 		return 0
 	}
-	return float64(a.Amount()) / float64(a.Per()) * float64(b.Per()) / float64(b.Amount())
+	daily := func(r units.Rate) int64 { return intmath.MulDivUp(r.Amount(), int64(units.Day), int64(r.Per())) }
+	return intmath.MulDiv(daily(a), 1000, daily(b))
 }
