@@ -169,7 +169,7 @@ func TestManualExitCodes(t *testing.T) {
 	)
 	commands := map[string][]string{
 		"Everything fits":      {"cluster disk=8TB" + topic, "size" + topic, "simulate" + topic},
-		"with little room":     {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
+		"too little room":      {"size disk=4TB" + topic, "check --service amazon-msk disk=4TB" + topic},
 		"Partsize cannot tell": {change + "disk=3TB"},
 		"A disk fills up": {
 			"compare disk=2TB" + topic + " --with retention.ms=2d --for brokers", "size disk=2TB" + topic, "cluster disk=2TB" + topic, "check disk=2TB" + topic,
