@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
 	"github.com/partsize/partsize/cmd/partsize/formats"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 func isDirectory(name string) bool {

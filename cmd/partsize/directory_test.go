@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
 	"github.com/partsize/partsize/cmd/internal/testsize"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 func TestDirectoryFileLimit(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"sync"
 
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
 )
 
 const docsHelp = `usage: partsize docs FILE|DIR … [--check] [FLAG …]

@@ -10,11 +10,11 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/formats"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 const readHelp = `usage: partsize read FILE … [--format text|json]

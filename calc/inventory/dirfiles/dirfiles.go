@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/inventory/kafkafile"
 	"github.com/partsize/partsize/calc/units"
-	"github.com/partsize/partsize/cmd/partsize/internal/kafkafile"
 )
 
 // Limits of a directory. docs/input-formats.md lists them.

@@ -12,6 +12,7 @@ import (
 
 // This file lists the types of file that cannot configure Kafka. A file of any other type is judged by its content.
 
+//text:no
 var (
 	// harmlessExtensions are those of documentation, examples, media, archives and generated files.
 	harmlessExtensions = strings.Fields(`.md .mdx .markdown .rst .adoc .asciidoc .org .tex .html .htm .css .scss .puml .drawio
@@ -43,6 +44,8 @@ func hasSuffix(name string, suffixes ...string) bool {
 }
 
 // MayConfigure is a quick test of a file that is not read. It is false only if the file cannot have a storage setting.
+//
+//text:no
 func MayConfigure(name string, data []byte) bool {
 	if bytes.IndexByte(data, 0) >= 0 {
 		return false

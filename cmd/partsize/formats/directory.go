@@ -14,10 +14,10 @@ import (
 
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
+	"github.com/partsize/partsize/calc/inventory/kafkafile"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/units"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
-	"github.com/partsize/partsize/cmd/partsize/internal/kafkafile"
 )
 
 // This file reads a directory, for the CLI and for the page.

@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
+	"github.com/partsize/partsize/calc/inventory/dirfiles"
 )
 
 // SelectFiles reads files whose names are paths as the directories that they are in. A name without a slash is a file of its own.

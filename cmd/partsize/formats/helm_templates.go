@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/cmd/partsize/internal/kafkafile"
+	"github.com/partsize/partsize/calc/inventory/kafkafile"
 )
 
 // refuseUnrenderedCharts replaces the errors and warnings of a Helm chart's files with one error, if its templates have

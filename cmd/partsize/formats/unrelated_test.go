@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/cmd/partsize/internal/kafkafile"
+	"github.com/partsize/partsize/calc/inventory/kafkafile"
 )
 
 // Each file is in a directory that says what must happen to it.

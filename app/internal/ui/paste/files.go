@@ -12,14 +12,13 @@ import (
 
 	"github.com/partsize/partsize/app/internal/browser"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/cmd/partsize/formats/dirfiles"
 )
 
 // This file loads the files that were dropped or chosen. Those of a folder have their paths as their names.
 
 // ReadDropped reads the files and folders of a DataTransfer.
 func (d *Dialog) ReadDropped(transfer app.Value) {
-	wait := browser.DroppedFiles(transfer, dirfiles.OfTools, dirfiles.MaxFiles+1)
+	wait := browser.DroppedFiles(transfer, view.SkippedFolders, view.MaxFolderFiles+1)
 	d.loading = true
 	go func() {
 		list, ok := wait()
@@ -46,12 +45,12 @@ func (d *Dialog) ReadFiles(list app.Value) {
 		if isOfTool(name) {
 			continue
 		} else if isInFolder(view.File{Name: name}) {
-			needed = int(dirfiles.NeededBytes(name, int64(needed)))
+			needed = view.NeededBytes(name, needed)
 		}
 		names, parts, size = append(names, name), append(parts, object.Call("slice", 0, needed)), size+needed
 	}
-	if d.text = ""; len(names) > dirfiles.MaxFiles {
-		d.fail(fmt.Sprintf("Nothing was added, because there are more than %s files. Choose the folder of one cluster.", view.Number(dirfiles.MaxFiles)))
+	if d.text = ""; len(names) > view.MaxFolderFiles {
+		d.fail(fmt.Sprintf("Nothing was added, because there are more than %s files. Choose the folder of one cluster.", view.Number(view.MaxFolderFiles)))
 		return
 	} else if len(names) == 0 || d.tooLarge(size) {
 		return
@@ -75,7 +74,7 @@ func isInFolder(f view.File) bool { return strings.Contains(f.Name, "/") }
 
 // isOfTool reports whether a path leads through a subdirectory that is never read.
 func isOfTool(name string) bool {
-	return slices.ContainsFunc(strings.Split(path.Dir(name), "/")[1:], func(dir string) bool { return slices.Contains(dirfiles.OfTools, dir) })
+	return slices.ContainsFunc(strings.Split(path.Dir(name), "/")[1:], func(dir string) bool { return slices.Contains(view.SkippedFolders, dir) })
 }
 
 // readFolder reads those files of some folders that the CLI would read.

@@ -18,6 +18,12 @@ type Calendar struct {
 	HasDate bool
 }
 
+// Day is the start of a day, or a moment in it. It is in UTC, and zero if it is unknown.
+type Day = time.Time
+
+// At returns the moment of a timestamp.
+func At(timestamp units.Millis) Day { return time.UnixMilli(int64(timestamp)).UTC() }
+
 // Parse returns midnight UTC of a date such as 2027-11-26, or the zero time for any other text.
 func Parse(text string) time.Time {
 	day, _ := time.Parse(time.DateOnly, strings.TrimSpace(text)) // it is zero after an error

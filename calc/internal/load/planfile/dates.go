@@ -3,7 +3,6 @@ package planfile
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -23,7 +22,7 @@ func (d Document) HasDateBefore(day string) bool {
 	return slices.ContainsFunc(d.dates(), calendar.Parse(day).After)
 }
 
-func (d Document) dates() (all []time.Time) {
+func (d Document) dates() (all []calendar.Day) {
 	for _, p := range d.Cluster.Only(StartKey, RestoreKey, "horizon") {
 		if date := calendar.Parse(p.Value); !date.IsZero() {
 			all = append(all, date)

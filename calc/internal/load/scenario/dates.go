@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
@@ -41,19 +40,19 @@ func (in *Input) Calendar() calendar.Calendar {
 }
 
 // scannedAt returns the zero time without a scan.
-func (in *Input) scannedAt() (none time.Time) {
+func (in *Input) scannedAt() (none calendar.Day) {
 	if in.Inventory == nil {
 		return none
 	}
 	if c := cluster.Observed(in.Inventory); c != nil && c.TakenAt != 0 {
-		return time.UnixMilli(int64(c.TakenAt)).UTC()
+		return calendar.At(c.TakenAt)
 	}
 	return none
 }
 
 // typedDates returns the settings that were typed as a date.
 func (in *Input) typedDates() (settings []core.Pair) {
-	add := func(key string, day time.Time) {
+	add := func(key string, day calendar.Day) {
 		if !day.IsZero() {
 			settings = append(settings, core.Pair{Key: key, Value: calendar.Text(day)})
 		}
@@ -141,7 +140,7 @@ func (in *Input) withHorizonInDays(settings []core.Pair) []core.Pair {
 		}
 	}
 	if !in.horizonDate.IsZero() && valueOf(settings, horizonKey) != inDays(in.Calendar().Until(in.horizonDate)) { // a change has replaced it
-		in.horizonDate = time.Time{}
+		in.horizonDate = calendar.Day{}
 	}
 	return settings
 }
