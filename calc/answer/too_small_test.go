@@ -16,8 +16,9 @@ func TestDisksTooSmallTodayHaveATimeAndAFix(t *testing.T) {
 	a := ask(t, load(growing+"disk=1TB"), answer.Size{})
 	assert.Equal(t, sizing.Target("throughput"), a.Detail.(*sizing.Result).SolvedFor)
 	assert.Regexp(t, "full after 1.day 16.hours", a.Brief().Headline)
-	require.NotEmpty(t, a.Brief().Fixes)
-	assert.Equal(t, []string{"disk=1.89TB"}, a.Brief().Fixes[0].Settings)
+	require.Greater(t, len(a.Brief().Fixes), 1)
+	assert.Equal(t, []string{"retention.ms=88h"}, a.Brief().Fixes[0].Settings, "no disk can be bought in that time")
+	assert.Equal(t, []string{"disk=1.89TB"}, a.Brief().Fixes[1].Settings)
 	assert.Equal(t, "ok", ask(t, load(growing+"disk=1.89TB"), answer.Cluster{}).Brief().Status)
 	assert.Empty(t, ask(t, load(growing+"disk=2TB"), answer.Size{}).Brief().Fixes)
 }

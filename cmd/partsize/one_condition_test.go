@@ -157,7 +157,7 @@ func TestNoSilentVerdictOnARunningCluster(t *testing.T) {
 		{today + "today=steady-state disk.used=50% throughput=3.3MB/s partitions=48 --with disk=3TB", "ok", "fits at 3", "would store"},
 		{named + "brokers=3", "unknown", `reaches up to (8[89]|90) %, or 6[12] % at best`, ""},
 		{named + "brokers=4", "ok", `fits at 4[67] % to 6[67] %.* Assumed all other data has this retention`, "equally full"},
-		{today + "disk.used=50% growth=2%/month today=steady-state --with throughput=2.2x for=2d in=0 in=10months", "tight", "after 10 months", ""},
+		{today + "disk.used=50% growth=2%/month today=steady-state --with throughput=2.2x for=2d in=0 in=10months", "tight", "Load starts .* in 10 months Peak .* 82 %", ""},
 		{"size throughput=5000msg/s message.size=500 retention=7d replicas=3 brokers=3 disk=10TB", "ok", "^The data fits.* 16 %", ""},
 		{"size brokers=3 disk=1TB disk.used=88% disk.growth=10GB/h retention=7d replicas=3", "fails", "full after 12 hours", `(Fix|or) disk=|brokers=\d\d|Disk needed`},
 		{"size brokers=3 disk=1TB disk.used=99% disk.growth=20GB/day retention=7d replicas=3", "fails", `full after 12 hours.* Fix partsize compare .* --with retention.ms=`, `disk=\d\d|brokers=\d\d`},
