@@ -48,6 +48,15 @@ func (g growingDisks) sizeLimit(percent float64) string {
 	return fmt.Sprintf("retention.bytes=%.0fGB", percent*float64(g.gigabytes)/1200)
 }
 
+// terabytesToBuy returns the disk size of the first fix. In an incident, that follows the cut for the next days.
+func (g growingDisks) terabytesToBuy(t *testing.T, fixes []answer.Fix) float64 {
+	t.Helper()
+	if isIncident := g.used >= 90 || g.daysLeft() <= 7; isIncident && strings.HasPrefix(fixes[0].Settings[0], "retention") {
+		fixes = fixes[1:]
+	}
+	return figureIn(t, fixes[0].Settings[0], `disk=([\d.]+)TB`)
+}
+
 func figureIn(t *testing.T, text, pattern string) float64 {
 	t.Helper()
 	said := regexp.MustCompile(pattern).FindStringSubmatch(strings.Join(strings.Fields(text), " "))
@@ -161,11 +170,7 @@ func TestAYoungLogLevelsOff(t *testing.T) {
 				b := a.Brief()
 				if top > 100 {
 					assertDays(t, g.daysLeft(), b.Headline, fullAfterDays)
-					purchase := b.Fixes[0]
-					if isIncident := g.used >= 90 || g.daysLeft() <= 7; isIncident && strings.HasPrefix(purchase.Settings[0], "retention") {
-						purchase = b.Fixes[1] // it follows the cut for the next days
-					}
-					disk := figureIn(t, purchase.Settings[0], `disk=([\d.]+)TB`) * 1000
+					disk := g.terabytesToBuy(t, b.Fixes) * 1000
 					assert.InEpsilon(t, float64(g.gigabytes)*top/80, disk, 0.1, today)
 					continue
 				}

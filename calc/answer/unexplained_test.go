@@ -201,7 +201,7 @@ func TestAGrowthThatTheRetentionMayEndHasBothReadings(t *testing.T) {
 
 		a := ask(t, dashboardOf(today), answer.Size{})
 		assert.Equal(t, answer.StatusFails, a.Brief().Status, today)
-		assert.InEpsilon(t, terabytes(365), figureIn(t, a.Brief().Fixes[0].Settings[0], `disk=([\d.]+)TB`), 0.04, today)
+		assert.InEpsilon(t, terabytes(365), g.terabytesToBuy(t, a.Brief().Fixes), 0.04, today)
 		assert.InEpsilon(t, terabytes(days), figureIn(t, sentencesOfBrief(a.Brief()), enough), 0.04, today)
 		assert.Contains(t, firstScreenOf(t, a), "oldest.record=AGE", today)
 
