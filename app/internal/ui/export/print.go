@@ -28,7 +28,7 @@ func printedReport(markdown string) ui.Node {
 			blocks = append(blocks, ui.El("ul", ui.Each(take("- ", true), func(item string) ui.Node { return ui.El("li", inline(item[2:])) })))
 		case strings.HasPrefix(line, "```"):
 			lines = lines[1:]
-			blocks = append(blocks, ui.El("pre", strings.Join(take("```", false), "\n")))
+			blocks = append(blocks, printedScript(take("```", false)))
 			lines = lines[min(1, len(lines)):]
 		default:
 			lines = lines[1:]
@@ -40,6 +40,12 @@ func printedReport(markdown string) ui.Node {
 		}
 	}
 	return ui.El("article#printed-report", blocks)
+}
+
+// printedScript marks a script that would take the report to a second sheet.
+func printedScript(lines []string) ui.Node {
+	const fitting = 20
+	return ui.El("pre", ui.Attrs{"class", ui.If(len(lines) > fitting, "long")}, strings.Join(lines, "\n"))
 }
 
 // printedTable lays out a header, the line that aligns the columns, and the rows.
