@@ -15,7 +15,7 @@ import (
 // growth was observed with. It reports whether a config or a step raises the share.
 func (c continuation) addShares(shares map[usage.Retentions]int64, d *Description, today sim.LogConfig, data int64) (raises bool) {
 	configs, times := Phases{{0, LogOf(d, c.now)}}, []units.Millis{0}
-	for _, step := range simulatedSteps(d, c.now) {
+	for _, step := range typedSteps(d, c.now) {
 		if change, ok := step.Do.(sim.Configure); ok {
 			configs, times = append(configs, Phase{step.At, change.Log}), append(times, step.At)
 		}

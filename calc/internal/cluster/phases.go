@@ -24,7 +24,7 @@ func PhasesOf(d *Description, t *Topic) Phases {
 	if t.cut.Ends() {
 		all = append(all, Phase{t.cut.From, LogOf(d, DuringCut(t))}, Phase{t.cut.To, LogOf(d, t)})
 	}
-	for _, step := range simulatedSteps(d, t) {
+	for _, step := range typedSteps(d, t) {
 		if change, ok := step.Do.(sim.Configure); ok {
 			all = append(all, Phase{step.At, change.Log})
 		}
