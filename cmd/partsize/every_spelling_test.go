@@ -51,6 +51,18 @@ func brokerConfigs(t *testing.T, fromDays, toDays float64) []string {
 	return []string{file(toDays), "--before", file(fromDays)}
 }
 
+// withTopicsInFiles replaces the typed topics of a pull request by a table on each side.
+func (c crossed) withTopicsInFiles(t *testing.T, args []string) []string {
+	t.Helper()
+	table := "topic,partitions,throughput,retention\n"
+	for _, name := range []string{"logs:", "orders:"} {
+		table += fmt.Sprintf("%s,%s,%s,%s\n", strings.TrimSuffix(name, ":"), c.others[name+"partitions"], c.others[name+"throughput"], c.others[name+"retention"])
+		args = slices.DeleteFunc(args, func(arg string) bool { return strings.HasPrefix(arg, name) })
+	}
+	file := func() string { return filepath.Join(tree(t, "topics.csv", table), "topics.csv") }
+	return append(slices.Insert(args, 1, file()), "--before", file())
+}
+
 // checkSpellings checks that a longer retention for all topics has one verdict as a setting, as a step, and in a pull request.
 func (c crossed) checkSpellings(t *testing.T) {
 	if c.days == 0 {
@@ -61,9 +73,13 @@ func (c crossed) checkSpellings(t *testing.T) {
 	if !want.isAnswered() {
 		return
 	}
+	ofAll, args := want, slices.Concat([]string{"compare"}, brokerConfigs(t, c.days, 1.5*c.days), c.arguments("retention"))
+	if c.others["orders:retention"] != "" {
+		// A step also reaches a topic with its own value, and a pull request has its existing topics in its files.
+		ofAll, args = c.ask(t, "compare", "--with", longer, "orders:"+longer), c.withTopicsInFiles(t, args)
+	}
 	step := c.ask(t, "compare", "--with", "steps=0 "+longer)
-	assertSameVerdict(t, want.Brief, step.Brief, step.command)
-	args := slices.Concat([]string{"compare"}, brokerConfigs(t, c.days, 1.5*c.days), c.arguments("retention"))
+	assertSameVerdict(t, ofAll.Brief, step.Brief, step.command)
 	if review := judge(t, args...).Brief; want.Status == answer.StatusFails {
 		assertSameVerdict(t, want.Brief, review, strings.Join(args, " "))
 	} else if want.Status != answer.StatusOK { // it may also ask for the topics that its files do not declare

@@ -212,17 +212,20 @@ func checkWordsOfSale(t *testing.T, r *rand.Rand) {
 	kept, lasts, factor, starts := oneOfThese(r, 2, 3, 5, 7), between(r, 1, 4), between(r, 2, 4), oneOfThese(r, 30, 120, 300)
 	line := fmt.Sprintf("compare %s retention=%dd replicas=3 --with throughput=%dx for=%dd in=%dd", l, kept, factor, lasts, starts)
 	b := briefOfLine(t, line)
-	said := singleSpaced(strings.Join(b.Findings, " "))
+	said := singleSpaced(b.Headline + " " + strings.Join(b.Findings, " "))
 	peak := l.on(starts+lasts) * (1 + float64((factor-1)*min(lasts, kept))/float64(kept))
-	levels := numbersIn(t, `The load (?:needs|peaks at) (\d+) %.* back at (\d+) %`, said)
-	assert.InDelta(t, peak, levels[0], 1+peak/20, line)
-	assert.InDelta(t, l.on(starts+lasts+kept), levels[1], 2, line)
-	if levels[0] < 100 {
+	levels := map[string]float64{}
+	for _, stage := range b.Stages {
+		levels[stage.ID] = 100 * float64(stage.Used) / float64(stage.Size)
+	}
+	assert.InDelta(t, peak, levels["peak"], 1+peak/20, line)
+	assert.InDelta(t, l.on(starts+lasts+kept), levels["after"], 2, line)
+	if levels["peak"] < 100 {
 		assert.NotContains(t, said, "is full on", line)
 	} else if day := int(daysOf(b.Full.At)) - starts; day < lasts {
 		fillsAfter := (100/l.on(starts) - 1) * float64(kept) / float64(factor-1)
 		assert.InDelta(t, fillsAfter, daysOf(b.Full.At)-float64(starts), 0.6, line)
-		assert.Contains(t, said, fmt.Sprintf("a disk is full on its %s day", []string{"first", "second", "third", "fourth"}[day]), line)
+		assert.Contains(t, said, fmt.Sprintf("is full on day %d of the load", day+1), line)
 	}
 }
 
