@@ -17,7 +17,7 @@ func TestTodaysThroughputSettlesASale(t *testing.T) {
 	p.waitFocus(field("today.topic.produce"))
 	p.typeAll("today.topic.produce=10MB/s")
 	p.click("#steady")
-	p.waitText("#sentence", "The change fits at")
+	p.waitText("#sentence", "The load fits at")
 	assert.NotContains(t, p.text("#sentence"), condition)
 	assert.Contains(t, p.text("#sentence"), "on average")
 }
