@@ -71,7 +71,7 @@ func (d *Description) keepsLessForSomeTime() bool {
 	}
 	for i := range d.Topics {
 		t := &d.Topics[i]
-		if p := PhasesOf(d, t); p[len(p)-1].From > 0 && p.Dips() || slices.ContainsFunc(simulatedSteps(d, t), deletes) {
+		if p := PhasesOf(d, t); p[len(p)-1].From > 0 && p.Dips() || slices.ContainsFunc(typedSteps(d, t), deletes) {
 			return true
 		}
 	}
