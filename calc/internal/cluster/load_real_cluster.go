@@ -3,8 +3,10 @@ package cluster
 import (
 	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -30,6 +32,8 @@ type realCluster struct {
 	partial   bool                                    // the sizes are those of only some topics
 	version   units.Version                           // as in [permit.Cluster]
 	limit     int64                                   // the same
+
+	unreached []int32 // the brokers that a scan could not connect to, and whose log directories no other file lists
 
 	listedTopics  int  // as in [Rollout]
 	hidesRacks    bool // the user has set racks=1, although a file shows several
@@ -144,6 +148,14 @@ func (l *loader) addAbsentBrokers(removed []int32) {
 			today.Closed = append(today.Closed, dir.Broker)
 		}
 	}
+	for _, b := range l.scannedBrokers() {
+		if b.State == snapshot.Unreachable && !listed[b.ID] {
+			l.realCluster.unreached = append(l.realCluster.unreached, b.ID)
+		}
+	}
+	if l.realCluster.unreached != nil {
+		l.warn(inventory.Place{}, "the scan did not reach %s, whose usage is therefore estimated", l.realCluster.unreachedBrokers())
+	}
 	index := l.brokerIndex()
 	for _, id := range slices.Sorted(maps.Keys(runs)) {
 		switch {
@@ -158,6 +170,12 @@ func (l *loader) addAbsentBrokers(removed []int32) {
 			}
 		}
 	}
+}
+
+// unreachedBrokers names the brokers that a scan could not connect to.
+func (c *realCluster) unreachedBrokers() string {
+	ids := convert(c.unreached, func(id int32) string { return strconv.Itoa(int(id)) })
+	return textfmt.Plural(len(ids), "broker ", "brokers ") + textfmt.And(textfmt.First(ids, 4)) //text:yes
 }
 
 // listedLogs has the sizes whose broker is known, by topic and partition. It is shared, and never changed.
