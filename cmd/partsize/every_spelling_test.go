@@ -157,6 +157,49 @@ func TestGuardsADoubtAboutTodayStopsOnlyAPullRequestThatAddsToTheDisks(t *testin
 	}
 }
 
+// ordersAndClicks returns a table in which each day of either retention uses 216 GB on each of 6 brokers.
+func ordersAndClicks(t *testing.T, orders, clicks int) string {
+	t.Helper()
+	text := fmt.Sprintf("topic,partitions,replicas,throughput,retention\norders,24,3,5MB/s,%dd\nclicks,24,3,5MB/s,%dd\n", orders, clicks)
+	return filepath.Join(tree(t, "topics.csv", text), "topics.csv")
+}
+
+func TestGuardsTodaysGrowthStopsOnlyAPullRequestThatAddsToTheDisks(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(2, 8)) {
+		r := rand.New(rand.NewPCG(seed, 4))
+		used, days := oneOfThese(r, 50, 60, 70, 90), float64(20+r.IntN(100))
+		today := strings.Fields(fmt.Sprintf("brokers=6 disk=4TB disk.used=%d%% %s", used, oneOfThese(r, "", "--service msk")))
+		growth := fmt.Sprintf("disk.growth=%.0fMB/day", 4e6*float64(100-used)/100/days)
+		ask := func(orders, clicks int, more string) judged {
+			return judge(t, slices.Concat([]string{"compare", ordersAndClicks(t, orders, clicks), "--before", ordersAndClicks(t, 4, 2), more}, today)...)
+		}
+		for _, kept := range [][2]int{{4, 2}, {1 + r.IntN(3), 1 + r.IntN(2)}} {
+			steady, growing := ask(kept[0], kept[1], "today=steady-state"), ask(kept[0], kept[1], growth)
+			seen := fmt.Sprint(today, growth, kept, growing.Brief.Headline)
+			assert.Equal(t, steady.Brief.Status, growing.Brief.Status, seen)
+			assert.Equal(t, exitDone, growing.exit, seen)
+			assert.Contains(t, growing.Brief.Headline, "full after", seen)
+			assert.Contains(t, growing.Brief.Cause, "adds no data", seen)
+			room := 4000 * float64(100-used) / 100
+			want := days * (room + 216*float64(6-kept[0]-kept[1])) / room
+			assert.InEpsilon(t, want, float64(growing.Brief.Full.At)/float64(units.Day), 0.08, seen)
+		}
+		longer := ask(5, 2, growth)
+		assert.Equal(t, answer.StatusFails, longer.Brief.Status, "%s %s", today, growth)
+		assert.NotContains(t, longer.Brief.Cause, "adds no data")
+	}
+}
+
+// The space of disk.used may not follow a shorter default, so that cut proves no room for a new topic.
+func TestGuardsAnUnprovenCutDoesNotHideWhatAPullRequestAdds(t *testing.T) {
+	t.Parallel()
+	topics := tree(t, "topics.csv", "topic,partitions,replicas,throughput,retention\nfraud,24,3,333GB/day,3d\n")
+	today := slices.Concat(brokerConfigs(t, 7, 3), strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=70% disk.growth=10GB/day"))
+	assert.Equal(t, answer.StatusFails, judge(t, append([]string{"compare", filepath.Join(topics, "topics.csv")}, today...)...).Brief.Status)
+	assert.Equal(t, answer.StatusOK, judge(t, append([]string{"compare"}, today...)...).Brief.Status)
+}
+
 func TestUnexplainedSpaceIsNoTopicOfAPullRequest(t *testing.T) {
 	t.Parallel()
 	args := slices.Concat([]string{"compare"}, brokerConfigs(t, 7, 3), strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=50% today=steady-state"))

@@ -52,6 +52,7 @@ type tally struct {
 	atCurrentSize int         // topics that have no figure, and count with their measured size
 	grows         bool        // some topic needs more space, or its replicas move
 	increase      units.Bytes // of all topics that are counted
+	unproven      units.Bytes // the saving in increase that is the space of disk.used, which may not follow the change
 }
 
 func (d *Disk) above(dir Dir) bool {
@@ -272,6 +273,9 @@ func (l *layout) topics(before, after *side) (old, now []usage.Topic) {
 		}
 		l.grows = l.grows || growth > 0
 		l.increase += growth
+		if cluster.IsDiskUsage(&s.Topic) {
+			l.unproven = max(-growth, 0)
+		}
 	}
 	for _, was := range before.topics {
 		if after.byName[was.Name] == nil {

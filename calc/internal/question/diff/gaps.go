@@ -160,9 +160,9 @@ func (r *Result) mayAdd() bool {
 // negligibleShare is the part of one log directory, 0.1 %, by which all topics may grow whatever else the disks hold.
 const negligibleShare = 1000
 
-// addsToDisks reports whether the topics of known size grow by more than a negligible amount.
+// addsToDisks reports whether the topics of known size grow by more than a negligible amount, apart from a saving that is not proven.
 func (r *Result) addsToDisks() bool {
-	return r.Disk != nil && r.Disk.increase > r.Disk.Fullest.Size/negligibleShare
+	return r.Disk != nil && r.Disk.increase+r.Disk.unproven > r.Disk.Fullest.Size/negligibleShare
 }
 
 // mayLackRoom reports whether a topic may fill the disks before it reaches its size limit. d may be nil.

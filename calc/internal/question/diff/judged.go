@@ -42,6 +42,9 @@ func (r *Result) RaisesUsage() bool {
 		})
 }
 
+// RaisesSomeTopic reports whether some topic needs more space, even if others free as much.
+func (r *Result) RaisesSomeTopic() bool { return r.Disk != nil && r.Disk.grows }
+
 // HasOnlyLooseLimits reports whether the disks are above the usage limit only at size limits that were as loose before. Those predict nothing.
 func (r *Result) HasOnlyLooseLimits() bool {
 	return r.Disk != nil && !r.Disk.Exceeded && !r.simulated && r.Disk.above(r.Disk.Fullest)

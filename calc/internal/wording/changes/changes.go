@@ -107,6 +107,14 @@ func (Nothing) Phrase(w brief.Words) brief.Phrase {
 	return w.Say("no topic changes its storage settings")
 }
 
+// AddsNothing follows a problem that the disks also have without the change.
+type AddsNothing struct{}
+
+// Phrase returns why that does not decide.
+func (AddsNothing) Phrase(w brief.Words) brief.Phrase {
+	return w.Say("the change adds no data to the disks, so this forecast does not affect its status")
+}
+
 // Trend is what a change does to the size of a topic.
 type Trend uint8
 
