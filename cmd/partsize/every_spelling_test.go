@@ -121,6 +121,60 @@ func TestGuardsAStepChangesTheGrowthFromItsDayOn(t *testing.T) {
 	assert.NotEqual(t, answer.StatusFails, judge(t, append(today, "steps=1d retention.ms=8d")...).Brief.Status)
 }
 
+// The used space is less than the throughput stores in 7 days, so it is simulated with a shorter mean retention.
+func TestAStepBesideAMeanRetentionAgreesWithItsSetting(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(1, 4)) {
+		r := rand.New(rand.NewPCG(seed, 5))
+		used := 30 + r.IntN(40)
+		today := strings.Fields(fmt.Sprintf("compare brokers=6 disk=4TB replicas=3 retention=7d disk.used=%d%% throughput=%dGB/day disk.growth=%dGB/day --with",
+			used, used*(18+r.IntN(12)), 10+r.IntN(20)))
+		ask := func(change ...string) answer.Brief { return judge(t, slices.Concat(today, change)...).Brief }
+		for _, days := range []int{1 + r.IntN(6), 8 + r.IntN(4)} {
+			setting, at := fmt.Sprintf("retention.ms=%dd", days), oneOfThese(r, "0", "1d")
+			assertSameVerdict(t, ask(setting), ask("steps="+at+" "+setting), fmt.Sprint(today, at, setting))
+		}
+		cut := []string{"retention.ms=2d", "restore=10d"}
+		assert.Equal(t, ask(cut...).Status, ask(append(cut, "steps=1d segment.ms=1d")...).Status, "this step changes no retention: %s", today)
+	}
+}
+
+func TestAStepOfADescriptionChangesTheGrowthAsItsSettingDoes(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(testsize.Pick(2, 8)) {
+		r := rand.New(rand.NewPCG(seed, 6))
+		size, growth := []string{"", `,"topic.size":"3888GB"`}[seed%2], fmt.Sprintf("disk.growth=%dGB/day", 8+r.IntN(8))
+		file := func(step string) string {
+			return filepath.Join(tree(t, "cluster.json", `{"format":"partsize-cluster/1","brokers":[{"count":6,"log.dirs":"/data","size":"4TB"}],"topics":[
+				{"name":"orders","partitions":24,"replication.factor":3,"produce":"5MB/s","settings":{"retention.ms":"3d"`+size+`}}],"steps":[`+step+`]}`), "cluster.json")
+		}
+		factor, days := 2+r.IntN(2), 4+r.IntN(6)
+		for setting, does := range map[string]string{
+			fmt.Sprintf("throughput=%dx", factor): fmt.Sprintf(`"traffic":%d`, factor),
+			fmt.Sprintf("retention.ms=%dd", days): fmt.Sprintf(`"settings":{"retention.ms":"%dd"}`, days),
+		} {
+			step := fmt.Sprintf(`{"at":"%s","topic":"orders",%s}`, []string{"0", "1d"}[seed/2%2], does)
+			want := judge(t, "compare", file(""), growth, "--with", "orders:"+setting).Brief
+			assertSameVerdict(t, want, judge(t, "cluster", file(step), growth).Brief, size+growth+step)
+			assertSameVerdict(t, want, judge(t, "compare", file(step), "--before", file(""), growth).Brief, "--before "+size+growth+step)
+		}
+	}
+}
+
+func TestGuardsAnAnswerNamesTheBrokerThatAScanMissed(t *testing.T) {
+	t.Parallel()
+	const disk = `"state":"running","config":{},"log_dirs":[{"path":"/data","total_bytes":2000000000000,"usable_bytes":1000000000000}]`
+	for second, isMissed := range map[string]bool{`"state":"unreachable"`: true, disk: false} {
+		scan := filepath.Join(tree(t, "scan.json", `{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"brokers":[{"id":1,`+disk+`},{"id":2,`+second+`}],
+			"topics":[{"name":"orders","config":{"retention.ms":"86400000"},"partition_count":1,"partitions":[{"id":0,"leader":1,"replicas":[1,2],"isr":[1,2],
+			"logs":[{"broker":1,"bytes":100000000000}]}]}]}`), "scan.json")
+		for _, args := range [][]string{{"compare", scan, "--with", "orders:retention=2d"}, append(append([]string{"compare"}, brokerConfigs(t, 1, 2)...), scan)} {
+			b := judge(t, args...).Brief
+			assert.Equal(t, isMissed, strings.Contains(singleSpaced(b.Cause), "did not reach broker 2"), "%s\n%s", args, b.Cause)
+		}
+	}
+}
+
 func TestTheConfigsOfAStepApplyTogether(t *testing.T) {
 	t.Parallel()
 	const off, deletes = `"remote.storage.enable":"false"`, `"remote.log.delete.on.disable":"true"`

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -54,4 +55,38 @@ func (c continuation) addShares(shares map[usage.Retentions]int64, d *Descriptio
 		shares[r] = intmath.Add(shares[r], share)
 	}
 	return raises
+}
+
+// sharesOfSteps is [editedShares] for topics that store what their throughput and their first config give.
+func sharesOfSteps(d *Description) (shares map[usage.Retentions]int64, raises bool) {
+	if !slices.ContainsFunc(d.Topics, func(t Topic) bool { return d.stepsOf(&t, d.Changes) != nil }) && len(d.Changes) == 0 {
+		return nil, false
+	}
+	shares = map[usage.Retentions]int64{}
+	var all int64
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		log := LogOf(d, t)
+		stored := d.steadyCopy(t, log)
+		data := intmath.Mul(int64(stored), int64(t.Replication)*int64(max(t.Count, 1)))
+		all = intmath.Add(all, data)
+		c := continuation{past: &baselineTopic{Topic: t, peaks: []units.Bytes{stored}}, now: t}
+		raises = c.addShares(shares, d, log, data) && data > 0 || raises
+	}
+	return asShares(shares, all), raises
+}
+
+// steadyCopy estimates one copy of a topic at its retention limits. It is 0 without any.
+func (d *Description) steadyCopy(t *Topic, log sim.LogConfig) (stored units.Bytes) {
+	kept, _ := log.LocalRetention()
+	expires := limit.Expires(log) && !limit.IsForever(kept)
+	if expires {
+		stored = units.Bytes(intmath.MulDiv(d.dailyBytes(t), int64(kept), int64(units.Day)))
+	}
+	if size, isLimited := limit.OfReplica(log); isLimited {
+		if room := units.Bytes(intmath.Mul(int64(size), int64(t.Partitions))); room < stored || !expires {
+			return room
+		}
+	}
+	return stored
 }
