@@ -10,7 +10,8 @@ import (
 
 // This file makes one first screen from the draft of a [Diff] and that of the cluster which judges its disks.
 
-// ofDisks returns the draft of a comparison without what a [Diff] knows better: the records that its tools delete, and the fixes that they refuse.
+// ofDisks returns the draft of a comparison without what a [Diff] knows better: the records that its tools delete, the fixes that they refuse,
+// and which of two values is the change itself.
 func ofDisks(d brief.Draft, r *diff.Result) brief.Draft {
 	d, entries := d.Apart()
 	d.Shortened, d.ShortenedTo = nil, nil
@@ -19,7 +20,21 @@ func ofDisks(d brief.Draft, r *diff.Result) brief.Draft {
 			d.Add(e)
 		}
 	}
-	return d
+	return withoutGaps(d, func(g gap.Gap) bool { return g.IsConflict })
+}
+
+// statusWithoutRise returns the status of a [Diff] if today's rise of the usage does not count. disks has the level after the change.
+func statusWithoutRise(own, disks brief.Draft) string {
+	status := own.Brief().Status
+	i := slices.IndexFunc(disks.Rows, func(row brief.Bar) bool { return row.Side == brief.WithTheChange && row.Used > 0 })
+	if i < 0 {
+		return status
+	}
+	own.Bars = []brief.Bar{{Peak: disks.Rows[i].Used, Size: disks.Rows[i].Size}}
+	if still := own.Brief().Status; brief.Worst(still, status) == status {
+		return still
+	}
+	return status
 }
 
 // undoubted returns the draft of a comparison with only the figures of its disks, and the conditions of the space that it frees.

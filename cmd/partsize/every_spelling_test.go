@@ -2,9 +2,11 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -252,6 +254,70 @@ func TestGuardsAnUnprovenCutDoesNotHideWhatAPullRequestAdds(t *testing.T) {
 	today := slices.Concat(brokerConfigs(t, 7, 3), strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=70% disk.growth=10GB/day"))
 	assert.Equal(t, answer.StatusFails, judge(t, append([]string{"compare", filepath.Join(topics, "topics.csv")}, today...)...).Brief.Status)
 	assert.Equal(t, answer.StatusOK, judge(t, append([]string{"compare"}, today...)...).Brief.Status)
+}
+
+// manifests returns a file with a KafkaTopic for each name and its retention in days. A comment tells the versions apart.
+func manifests(t *testing.T, comment string, days map[string]int) string {
+	t.Helper()
+	text := "# " + comment + "\n"
+	for _, name := range slices.Sorted(maps.Keys(days)) {
+		text += fmt.Sprintf("---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: %s}\nspec: {partitions: 6, replicas: 3, config: {retention.ms: %d}}\n",
+			name, days[name]*86_400_000)
+	}
+	return filepath.Join(tree(t, "topics.yaml", text), "topics.yaml")
+}
+
+// In this snapshot, a future timestamp fills a log directory within 4 days. It is at 82 % today, and payments keeps 14 days.
+func TestGuardsAPullRequestBesideABlockedRetention(t *testing.T) {
+	t.Parallel()
+	ask := func(days int, more ...string) judged {
+		files := []string{"compare", manifests(t, "new", map[string]int{"payments": days}), "--before", manifests(t, "old", map[string]int{"payments": 14})}
+		return judge(t, slices.Concat(files, []string{"../../docs/examples/snapshot.json"}, more)...)
+	}
+	cut := ask(7)
+	assert.Equal(t, answer.StatusTight, cut.Brief.Status)
+	assert.Equal(t, exitDone, cut.exit)
+	assert.True(t, cut.Deletes)
+	assert.Empty(t, cut.Brief.Gaps, "the files differ from the cluster, as in every change")
+	assert.InDelta(t, 4.25, float64(cut.Brief.Full.At)/float64(units.Day), 0.3)
+	assert.Contains(t, cut.Brief.Cause, "future timestamp")
+	assert.Equal(t, answer.StatusFails, ask(21).Brief.Status)
+}
+
+func TestGuardsASettingHidesNoLossOfAPullRequest(t *testing.T) {
+	t.Parallel()
+	for _, disk := range []string{"disk=20TB", "disk=100GB"} {
+		for days, mayDelete := range map[int]bool{3: true, 9: false} {
+			j := judge(t, "compare", manifests(t, "new", map[string]int{"orders": days}), "--before", manifests(t, "old", map[string]int{"orders": 7}),
+				"brokers=3", disk, "orders:throughput=1MB/s", fmt.Sprintf("orders:retention.ms=%dd", days))
+			assert.Equal(t, mayDelete, j.Deletes, "%s %d", disk, days)
+			assert.NotEqual(t, answer.StatusOK, j.Brief.Status)
+			assert.NotEmpty(t, j.Brief.Headline, "%s %d", disk, days)
+		}
+	}
+}
+
+func TestTheUsedSpaceCoversTheTopicsThatAPullRequestLeavesAlone(t *testing.T) {
+	t.Parallel()
+	old := manifests(t, "old", map[string]int{"clicks": 3, "orders": 7})
+	today := strings.Fields("brokers=6 disk=4TB disk.used=60% disk.growth=1GB/day")
+	ask := func(days map[string]int, more ...string) []string {
+		return slices.Concat([]string{"compare", manifests(t, "new", days), "--before", old}, today, more)
+	}
+	added := judge(t, ask(map[string]int{"clicks": 3, "orders": 7, "fraud": 7}, "fraud:throughput=1MB/s")...)
+	assert.Equal(t, answer.StatusOK, added.Brief.Status, added.Brief.Headline)
+	assert.InDelta(t, 60+7.6+9.1, added.highest(), 1)
+	longer := judge(t, ask(map[string]int{"clicks": 3, "orders": 9, "fraud": 7}, "fraud:throughput=1MB/s")...)
+	assert.Equal(t, answer.StatusUnknown, longer.Brief.Status, "nothing says how much of the used space is orders")
+
+	_, same, _ := runIn(t, ask(map[string]int{"clicks": 3, "orders": 7}, "orders:throughput=3MB/s", "clicks:throughput=5MB/s", "disk.growth=20GB/day")...)
+	rows := regexp.MustCompile(`(?m)^  (?:Today|After) (.*)$`).FindAllStringSubmatch(same, -1)
+	require.Len(t, rows, 2, same)
+	assert.Equal(t, rows[0][1], rows[1][1])
+	assert.NotContains(t, same, "With the change")
+
+	_, _, stderr := runIn(t, ask(map[string]int{"clicks": 3, "orders": 7}, "fraud:throughput=1MB/s")...)
+	assert.Contains(t, stderr, "the input has topics clicks and orders;")
 }
 
 func TestUnexplainedSpaceIsNoTopicOfAPullRequest(t *testing.T) {

@@ -441,6 +441,9 @@ func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
 				known = slices.Delete(slices.Clone(topicNames), l.Selected, l.Selected+1)
 			}
+			if len(known) > 1 {
+				known = slices.DeleteFunc(slices.Clone(known), func(name string) bool { return name == l.DiskUsage.Topic })
+			}
 			l.rejectUnknownTopic(name, known, names.HasKey(own[name], "topic.produce", "produce"))
 		}
 	}

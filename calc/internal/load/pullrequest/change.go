@@ -37,6 +37,8 @@ type Change struct {
 	Standing []gap.Gap
 	// OfOthers are the files that neither side reads. They matter only if the change can add to the disks.
 	OfOthers []gap.Gap
+	// HidesCut reports that a setting overrides a change which can delete records.
+	HidesCut bool
 	// Undeclared reports that the brokers may have created topics which the input does not show.
 	Undeclared bool
 
@@ -115,6 +117,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 		return before.declared.Topics[topic] != nil && after.declared.Topics[topic] != nil
 	}
 	overridden, disagreement := overrides(defined, common, stays)
+	c.HidesCut = slices.ContainsFunc(defined, func(d definition) bool { return d.isEdited(stays) && d.mayCut() && d.overridingKey(common) != "" })
 	lost := lostStorage(before.Inventory, after.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
 	unread := unaccounted(resources)
 	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))

@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -246,14 +247,30 @@ func (s subject) overridingKey(settings []core.Pair) string {
 	return ""
 }
 
+// isEdited reports whether the value of something that exists on both sides changes. stays is as in [overrides].
+func (d definition) isEdited(stays func(topic string) bool) bool {
+	return (d.old != nil && d.now != nil || stays(d.topic)) && d.changes()
+}
+
+// mayCut reports whether a change of the value can delete records. Only a limit that is raised does not.
+func (d definition) mayCut() bool {
+	if !slices.Contains(effect.DeletingKeys(), d.key) {
+		return false
+	}
+	if d.old == nil || d.now == nil || d.key == "cleanup.policy" {
+		return true
+	}
+	old, now := d.old[len(d.old)-1], d.last()
+	return old.Key != now.Key || effect.CompareKept(d.key, now.Value, old.Value) <= 0
+}
+
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 // stays reports whether both sides declare a topic, or brokers if that is "", so that to add or remove a value is a change too.
 func overrides(all []definition, settings []core.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
 	for _, d := range all {
 		i := firstOverridden(d.now)
-		changes := (d.old != nil && d.now != nil || stays(d.topic)) && d.changes()
 		switch typed := d.overridingKey(settings); {
-		case typed != "" && changes && len(gaps) < maxHidden:
+		case typed != "" && d.isEdited(stays) && len(gaps) < maxHidden:
 			gaps = append(gaps, gap.Gap{
 				Missing: fmt.Sprintf("the effect of changing %s, which your setting overrides", d),
 				Next:    gap.Do(fmt.Sprintf("remove the setting %s, and state both values in the files", typed)),

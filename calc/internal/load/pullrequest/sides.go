@@ -24,6 +24,7 @@ type Facts struct {
 	Rates      map[string]*cluster.Topic // has the throughput, which the files may have on one side only
 	Places     map[string]usage.Topic    // where its existing replicas stay, although brokers or volumes are added
 	Balanced   bool                      // replicas move to the added ones
+	IsEmpty    bool                      // no topic and no broker changes
 }
 
 // Sides returns today's cluster and the changed one. Further settings, such as those of a fix, apply on top of them.
@@ -46,7 +47,7 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 		}
 	})
 	changed = c.after.Edited(func(in *scenario.Input) {
-		in.Inventory, in.Settings = c.measured, slices.Clone(in.Settings)
+		in.Inventory, in.Settings, in.FilesChangeNoSize = c.measured, slices.Clone(in.Settings), f.IsEmpty
 		for _, t := range c.After.Topics {
 			if c.repartitioned[t.Name] { // as a setting, the count keeps the measured replicas
 				in.Settings = append(in.Settings, core.Pair{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(t.Partitions)})

@@ -219,7 +219,7 @@ func gapOfConflict(n inventory.Notice, file string) gap.Gap {
 	if n.Kind == kafkaconf.Override {
 		topic = n.Subject
 	}
-	g := gap.Gap{Of: cmp.Or(n.Subject, n.File), Next: gap.Set(topic, n.Key+"=VALUE"), About: gap.Configs, AtMost: n.AtMost}
+	g := gap.Gap{Of: cmp.Or(n.Subject, n.File), Next: gap.Set(topic, n.Key+"=VALUE"), About: gap.Configs, AtMost: n.AtMost, IsConflict: true}
 	switch {
 	case n.Key == "":
 		g.Missing = "one measurement of the sizes, on which the files disagree"

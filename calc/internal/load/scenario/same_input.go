@@ -13,5 +13,5 @@ func (s *Scenario) isSameAs(other *Scenario) bool {
 	isStored := s.link != nil || other.link != nil || s.Document != nil || other.Document != nil
 	isSameFile := func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }
 	return !isStored && s.AddDir == other.AddDir && s.Series == other.Series && maps.Equal(s.factors, other.factors) &&
-		len(s.SettingsSince(other))+len(other.SettingsSince(s)) == 0 && slices.EqualFunc(s.Files, other.Files, isSameFile)
+		len(s.SettingsSince(other))+len(other.SettingsSince(s)) == 0 && (s.FilesChangeNoSize || slices.EqualFunc(s.Files, other.Files, isSameFile))
 }

@@ -64,6 +64,9 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	old, now := r.brokersOf(before, after)
 	l := layout{Workload: sizes, flat: map[units.Bytes]int{}}
 	oldTopics, newTopics := l.topics(before, after)
+	if r.hasUsedSpace { // it includes the topics that stay as they are
+		l.uncounted = slices.DeleteFunc(l.uncounted, func(s *state) bool { return s.was != nil && !s.isMoved() && changedSettings(s.was, s) == nil })
+	}
 	r.brokers, r.uncounted = now, l.uncounted
 	if now.Disk() == 0 {
 		if after.MaxUsage > 0 {

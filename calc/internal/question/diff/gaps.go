@@ -167,7 +167,7 @@ func (r *Result) addsToDisks() bool {
 
 // mayLackRoom reports whether a topic may fill the disks before it reaches its size limit. d may be nil.
 func (d *Disk) mayLackRoom(limit units.Bytes) bool {
-	return d != nil && (d.above(d.Fullest) || d.uncounted != nil && limit > d.Fullest.Size/negligibleShare)
+	return d != nil && (d.above(d.Fullest) || len(d.uncounted) > 0 && limit > d.Fullest.Size/negligibleShare)
 }
 
 // affectsUndeclared reports whether the change can fill the disks through topics that the input does not have.
@@ -193,8 +193,8 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 	}
 	mayExceed := r.mayExceedIncrease()
 	mayNeedRoom := r.some(func(t *Topic) bool { return t.mayGrow() || t.keepsLonger() && r.Disk.mayLackRoom(t.After.Bytes) })
-	hasTopicsOfUnknownSize := r.Disk != nil && r.Disk.uncounted != nil
-	mayCrowdThem := hasTopicsOfUnknownSize && (r.addsToDisks() || r.losesStorage() || slices.ContainsFunc(r.Disk.uncounted, (*state).isMoved))
+	hasTopicsOfUnknownSize := r.Disk != nil && len(r.Disk.uncounted) > 0
+	mayCrowdThem := hasTopicsOfUnknownSize && (!r.hasUsedSpace && (r.addsToDisks() || r.losesStorage()) || slices.ContainsFunc(r.Disk.uncounted, (*state).isMoved))
 	isOpen := mayExceed || mayNeedRoom || mayCrowdThem
 	var changed, others []*state
 	var segments units.Bytes

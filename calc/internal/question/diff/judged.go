@@ -23,6 +23,7 @@ func (r *Result) Sides() (today, changed *scenario.Scenario) {
 	if len(after.Topics) == 0 || !canFail {
 		return nil, nil
 	}
+	r.facts.IsEmpty = r.isEmpty()
 	return r.change.Sides(r.facts)
 }
 
@@ -45,6 +46,9 @@ func (r *Result) RaisesUsage() bool {
 // RaisesSomeTopic reports whether some topic needs more space, even if others free as much.
 func (r *Result) RaisesSomeTopic() bool { return r.Disk != nil && r.Disk.grows }
 
+// MayHideChange reports whether some input that changes is not applied, so that the change may do more than the figures show.
+func (r *Result) MayHideChange() bool { return len(r.change.Gaps) > 0 }
+
 // HasOnlyLooseLimits reports whether the disks are above the usage limit only at size limits that were as loose before. Those predict nothing.
 func (r *Result) HasOnlyLooseLimits() bool {
 	return r.Disk != nil && !r.Disk.Exceeded && !r.simulated && r.Disk.above(r.Disk.Fullest)
@@ -55,6 +59,9 @@ func (r *Result) JudgedBy(c *fit.Cluster) {
 	d := r.Disk
 	if d == nil {
 		return
+	}
+	if c.CountsGrowth() && c.DiskUsed() != "" { // the growth says how today's usage goes on
+		r.Assumed = slices.DeleteFunc(slices.Clone(r.Assumed), func(a core.Assumption) bool { return a.Key == "today" })
 	}
 	reached := func(c *fit.Cluster) units.Bytes { return c.Bar(c.Worst, units.Never).Enlarged.AtPeak }
 	if d.After.sizeAtPeak, d.Fullest.sizeAtPeak = reached(c), reached(c); c.Baseline != nil {

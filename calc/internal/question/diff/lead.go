@@ -39,6 +39,9 @@ func (r *Result) alerts(q quote) (alerts []brief.Part) {
 	if r.defaultsLoss() != "" {
 		return append(alerts, brief.DeletesRecords{})
 	}
+	if r.change.HidesCut {
+		return append(alerts, r.words().Say("the change may delete records"))
+	}
 	return alerts
 }
 
@@ -65,6 +68,9 @@ func (r *Result) finding(q quote, total []brief.Part) brief.Finding {
 		disk = nil
 	}
 	parts := r.whatChanges(q, total)
+	if isFull := r.Disk != nil && r.Disk.Fullest.Peak >= r.Disk.Fullest.Size; len(parts) == 0 && failure == nil && isFull { // no gap leads then
+		failure, disk = r.Disk.parts(q), nil
+	}
 	if len(parts)+len(failure) == 0 {
 		return brief.Finding{}
 	}

@@ -96,10 +96,10 @@ func (r *Result) defaultsLoss() string {
 	return r.defaults.loss()
 }
 
-// deletesRecords reports whether the change deletes a topic, or records that a topic keeps today.
+// deletesRecords reports whether the change deletes a topic, or records that a topic keeps today, or whether a setting may hide that.
 func (r *Result) deletesRecords() bool {
 	return r.some(func(t *Topic) bool { return t.after == nil || t.loss() != "" }) || r.defaultsLoss() != "" || r.steps.Losses(r.words()) != nil ||
-		slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() })
+		r.change.HidesCut || slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() })
 }
 
 // lostRecords says which records the change deletes, or returns "".
