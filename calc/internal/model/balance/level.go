@@ -55,11 +55,12 @@ func (p *planner) level() {
 				d.roaming = append(d.roaming, it)
 			}
 		}
-		l.ranking.add(d)
+		l.ranking = append(l.ranking, d)
 		if d.open {
 			all += d.load
 		}
 	}
+	l.ranking.sort()
 	l.average = intmath.MulDiv(int64(all), fullWeight, max(p.weight, 1))
 	l.run()
 	l.relay()

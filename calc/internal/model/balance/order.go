@@ -35,6 +35,9 @@ func (s *shelf) pass(it item, to *shelf) {
 // ranking is a list of disks, the emptiest first. A disk must be out of it while it changes.
 type ranking []*disk
 
+// sort turns any list of disks into a ranking.
+func (r ranking) sort() { slices.SortFunc(r, compareDisks) }
+
 func (r *ranking) add(d *disk) {
 	i, _ := slices.BinarySearchFunc(*r, d, compareDisks)
 	*r = slices.Insert(*r, i, d)

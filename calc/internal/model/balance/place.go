@@ -66,11 +66,15 @@ func (p *planner) groups() (all []*group) {
 	for i := range p.disks {
 		d := &p.disks[i]
 		k := kind{d.broker.rack, d.weight, d.open}
-		if byKind[k] == nil {
-			byKind[k] = &group{kind: k}
-			all = append(all, byKind[k])
+		g := byKind[k]
+		if g == nil {
+			g = &group{kind: k}
+			byKind[k], all = g, append(all, g)
 		}
-		byKind[k].disks.add(d)
+		g.disks = append(g.disks, d)
+	}
+	for _, g := range all {
+		g.disks.sort()
 	}
 	return all
 }
