@@ -96,41 +96,46 @@ type Cluster struct {
 	version units.Version
 	policy  Policy
 	draws   Draws
-	counted func(dir int, p Partition) // not nil: logs are only counted, not remembered; topics can be created, and nothing else
+	counted bool // logs are only counted, not remembered; topics can be created, and nothing else
 
 	brokers []*member // in order of their ids
 	dirs    []Directory
 	topics  map[string]*topic
 	names   []string // of topics, in order of creation
 
+	update *update // nil unless logs are announced
+
+	former map[string]*topic // see [Cluster.newTopic]
+
 	// Reused from topic to topic.
 	placer     *striped.Placer
 	placerFor  int // the replication factor
 	candidates []striped.Broker
-	unordered  []newLog // of the next update, on brokers with one log directory
 }
 
 // member is a broker of a cluster.
 type member struct {
 	spec BrokerSpec
 	log  *Broker
-	dirs map[string]int // index in Cluster.dirs, by path
+	dirs map[string]int // index in Cluster.dirs, by path; nil if logs are only counted
 	lost bool
 
-	order  []int // the directories as they come when all hold the same, from the start
-	update update
+	// These are set only if logs are only counted.
+	firstDir int   // index in Cluster.dirs
+	order    []int // of the directories when all have as many logs, as indexes in spec.Dirs
 }
 
 // topic is a topic of a cluster.
 type topic struct {
 	spec       TopicSpec
 	partitions [][]placed // of each partition, leader first
+	room       []placed   // the memory of new partitions
 }
 
 // placed is a replica.
 type placed struct {
-	broker  int32
 	dir     int
+	broker  int32
 	copying bool
 	leaving bool // goes when the copies are made
 }
@@ -139,17 +144,20 @@ type placed struct {
 // error joins all problems: no brokers, a duplicate broker, or missing or duplicate log
 // directories.
 func NewCluster(version units.Version, policy Policy, seed int64, brokers []BrokerSpec) (*Cluster, error) {
-	return newCluster(version, policy, seed, brokers, nil)
+	return newCluster(version, policy, seed, brokers, false)
 }
 
-func newCluster(version units.Version, policy Policy, seed int64, brokers []BrokerSpec, counted func(int, Partition)) (*Cluster, error) {
+func newCluster(version units.Version, policy Policy, seed int64, brokers []BrokerSpec, counted bool) (*Cluster, error) {
 	c := &Cluster{version: version, policy: policy, draws: NewRandom(seed), counted: counted, topics: map[string]*topic{}}
 	if len(brokers) == 0 {
 		return nil, errors.New("the cluster has no brokers")
 	}
+	c.brokers, c.dirs = make([]*member, 0, len(brokers)), make([]Directory, 0, len(brokers)*len(brokers[0].Dirs))
 	var problems []error
 	for _, b := range brokers {
-		problems = append(problems, c.join(b))
+		if err := c.join(b); err != nil {
+			problems = append(problems, err)
+		}
 	}
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
@@ -160,51 +168,65 @@ func newCluster(version units.Version, policy Policy, seed int64, brokers []Brok
 // NewCounted is a faster [NewCluster] for topics that never move. It only counts logs, and ignores
 // [TopicSpec.Dirs].
 func NewCounted(version units.Version, policy Policy, seed int64, brokers []BrokerSpec) (*Cluster, error) {
-	return newCluster(version, policy, seed, brokers, func(int, Partition) {})
+	return newCluster(version, policy, seed, brokers, true)
+}
+
+// Restart removes all topics from a cluster of [NewCounted], and seeds its controller again. That is quicker than a new cluster.
+func (c *Cluster) Restart(seed int64) {
+	c.draws, c.names = NewRandom(seed), c.names[:0]
+	c.former, c.topics = c.topics, make(map[string]*topic, len(c.topics))
+	for i := range c.dirs {
+		c.dirs[i].Replicas, c.dirs[i].Load = 0, Load{}
+	}
 }
 
 // join adds a broker.
 func (c *Cluster) join(spec BrokerSpec) error {
-	at, found := slices.BinarySearchFunc(c.brokers, spec.ID, func(m *member, id int32) int { return cmp.Compare(m.spec.ID, id) })
+	at, found := len(c.brokers), false // most brokers join in order
+	if at > 0 && c.brokers[at-1].spec.ID >= spec.ID {
+		at, found = c.search(spec.ID)
+	}
 	if found {
 		return fmt.Errorf("duplicate broker %d", spec.ID)
 	}
 	if len(spec.Dirs) == 0 {
 		return fmt.Errorf("broker %d has no log directory", spec.ID)
 	}
-	m := &member{spec: spec, dirs: map[string]int{}}
-	if c.counted != nil && len(spec.Dirs) == 1 { // the broker has no choice to make
-		m.order = []int{len(c.dirs)}
-		c.addDir(m, spec.Dirs[0])
-		c.brokers = slices.Insert(c.brokers, at, m)
-		return nil
-	}
-	if c.counted != nil && at > 0 && isLaidOutLike(spec, c.brokers[at-1].spec) { // it has the same order
-		for _, d := range spec.Dirs {
-			c.addDir(m, d)
+	m := &member{spec: spec, firstDir: len(c.dirs)}
+	switch {
+	case c.counted && at > 0 && isLaidOutLike(spec, c.brokers[at-1].spec):
+		m.order = c.brokers[at-1].order
+	case c.counted && len(spec.Dirs) == 1: // the broker has no choice to make
+		m.order = []int{0}
+	default:
+		if err := c.start(m); err != nil {
+			return fmt.Errorf("broker %d: %w", spec.ID, err)
 		}
-		for _, dir := range c.brokers[at-1].order {
-			m.order = append(m.order, m.dirs[c.dirs[dir].Path])
-		}
-		c.brokers = slices.Insert(c.brokers, at, m)
-		return nil
-	}
-	var paths []string
-	for _, d := range spec.Dirs {
-		paths = append(paths, d.Path)
-	}
-	var err error
-	m.log, err = NewBroker(Config{Version: c.version, LogDirs: paths, Cordoned: spec.Cordoned, DeleteDelay: DefaultDeleteDelay, InitialTaskDelay: DefaultInitialTaskDelay})
-	if err != nil {
-		return fmt.Errorf("broker %d: %w", spec.ID, err)
 	}
 	for _, d := range spec.Dirs {
 		c.addDir(m, d)
 	}
-	for _, path := range m.log.Next() { // all are empty: the order of the tie
-		m.order = append(m.order, m.dirs[path])
-	}
 	c.brokers = slices.Insert(c.brokers, at, m)
+	return nil
+}
+
+// start starts the log manager of a broker.
+func (c *Cluster) start(m *member) (err error) {
+	var paths []string
+	for _, d := range m.spec.Dirs {
+		paths = append(paths, d.Path)
+	}
+	m.log, err = NewBroker(Config{Version: c.version, LogDirs: paths, Cordoned: m.spec.Cordoned, DeleteDelay: DefaultDeleteDelay, InitialTaskDelay: DefaultInitialTaskDelay})
+	if err != nil {
+		return err
+	}
+	if !c.counted {
+		m.dirs = map[string]int{}
+		return nil
+	}
+	for _, path := range m.log.Next() { // all are empty: the order of the tie
+		m.order = append(m.order, slices.Index(paths, path))
+	}
 	return nil
 }
 
@@ -214,7 +236,9 @@ func isLaidOutLike(a, b BrokerSpec) bool {
 }
 
 func (c *Cluster) addDir(m *member, d DirSpec) {
-	m.dirs[d.Path] = len(c.dirs)
+	if !c.counted {
+		m.dirs[d.Path] = len(c.dirs)
+	}
 	c.dirs = append(c.dirs, Directory{Broker: m.spec.ID, Path: d.Path, Size: d.Size})
 }
 
@@ -231,7 +255,7 @@ func (c *Cluster) broker(id int32) (*member, error) {
 func (c *Cluster) at(id int32) (int, error) {
 	at, found := int(id)-1, true // most clusters are numbered from 1
 	if at < 0 || at >= len(c.brokers) || c.brokers[at].spec.ID != id {
-		at, found = slices.BinarySearchFunc(c.brokers, id, func(m *member, id int32) int { return cmp.Compare(m.spec.ID, id) })
+		at, found = c.search(id)
 	}
 	switch {
 	case !found:
@@ -240,6 +264,11 @@ func (c *Cluster) at(id int32) (int, error) {
 		return 0, fmt.Errorf("broker %d was lost in an earlier step", id)
 	}
 	return at, nil
+}
+
+// search returns the index that a broker has, or would have.
+func (c *Cluster) search(id int32) (at int, found bool) {
+	return slices.BinarySearchFunc(c.brokers, id, func(m *member, id int32) int { return cmp.Compare(m.spec.ID, id) })
 }
 
 // knownBrokers lists the broker IDs for an error message: "known brokers: 1 to 3 and 7".
@@ -301,6 +330,15 @@ func (c *Cluster) Replicas(yield func(Replica) bool) {
 	}
 }
 
+// AppendDirs appends the [Replica.Dir] of a topic's replicas to the lists of their partitions. It is quicker than [Cluster.Replicas].
+func (c *Cluster) AppendDirs(byPartition [][]int32, topic string) {
+	for number, replicas := range c.topics[topic].partitions {
+		for _, r := range replicas {
+			byPartition[number] = append(byPartition[number], int32(r.dir))
+		}
+	}
+}
+
 // isRetiring reports whether all log directories of a broker are cordoned.
 func (c *Cluster) isRetiring(m *member) bool {
 	return m.spec.Cordoned != nil && c.version >= firstCordon &&
@@ -312,7 +350,7 @@ func (c *Cluster) isRetiring(m *member) bool {
 //
 // Kafka: ClusterControlManager.usableBrokers.
 func (c *Cluster) currentPlacer(replicationFactor int) *striped.Placer {
-	if c.counted != nil && c.placer != nil && c.placerFor == replicationFactor { // its brokers never change
+	if c.counted && c.placer != nil && c.placerFor == replicationFactor { // its brokers never change
 		return c.placer
 	}
 	c.placerFor = replicationFactor
@@ -322,7 +360,7 @@ func (c *Cluster) currentPlacer(replicationFactor int) *striped.Placer {
 			open++
 		}
 	}
-	c.candidates = c.candidates[:0]
+	c.candidates = slices.Grow(c.candidates[:0], len(c.brokers))
 	for _, m := range c.brokers {
 		if !m.lost && (open < replicationFactor || !c.isRetiring(m)) {
 			c.candidates = append(c.candidates, striped.Broker{ID: m.spec.ID, Rack: m.spec.Rack, Racked: m.spec.Racked, Fenced: m.spec.Fenced})
@@ -336,10 +374,9 @@ func (c *Cluster) currentPlacer(replicationFactor int) *striped.Placer {
 
 // makeLog makes a log where it is already, or else where the policy says, and gives its directory.
 func (c *Cluster) makeLog(m *member, p Partition, load Load, here string) (int, error) {
-	if c.counted != nil {
+	if c.counted {
 		dir := c.pick(m)
 		c.put(dir, load)
-		c.counted(dir, p)
 		return dir, nil
 	}
 	r := Request{Prefer: here}
@@ -369,14 +406,15 @@ func (c *Cluster) take(dir int, load Load) {
 func (c *Cluster) pick(m *member) int {
 	// By what the policy looks at, then by the number of logs; m.order is the order of the rest.
 	best := -1
-	for _, dir := range m.order {
+	for _, i := range m.order {
+		dir := m.firstDir + i
 		d := &c.dirs[dir]
 		if best < 0 {
 			best = dir
 			continue
 		}
 		least := &c.dirs[best]
-		by := cmp.Compare(d.Replicas, least.Replicas)
+		by := d.Replicas - least.Replicas
 		switch c.policy {
 		case LeastBytes:
 			by = cmp.Or(cmp.Compare(d.Load.Bytes, least.Load.Bytes), by)

@@ -28,21 +28,40 @@ type NewTopic struct {
 //
 // Kafka: TopicsDelta.localChanges, ReplicaManager.applyDelta.
 func CreationOrder(broker int32, topics []NewTopic) (leaders, followers []Partition) {
-	var byID hashorder.Map[NewTopic]
-	for _, t := range topics {
-		byID.Put(t, t.ID.hash())
+	var byID hashorder.Map
+	for i, t := range topics {
+		byID.Put(int32(i), t.ID.hash())
 	}
-	var leads, follows hashorder.Logs[Partition]
-	for _, t := range byID.Keys() {
-		for number, replicas := range t.Replicas {
-			p := Partition{t.Name, int32(number)}
-			switch at := slices.Index(replicas, broker); {
-			case at == 0:
-				leads.Add(p.Topic, p.Number, p)
-			case at > 0:
-				follows.Add(p.Topic, p.Number, p)
+	var logs hashorder.Logs
+	var added []Partition
+	led := 0
+	for _, i := range byID.AppendKeys(nil) {
+		for number, replicas := range topics[i].Replicas {
+			at := slices.Index(replicas, broker)
+			if at < 0 {
+				continue
 			}
+			if at == 0 {
+				led++
+			}
+			logs.Add(listOf(0, at == 0), topics[i].Name, int32(number))
+			added = append(added, Partition{topics[i].Name, int32(number)})
 		}
 	}
-	return leads.Take(), follows.Take()
+	for k, i := range logs.Take() {
+		if k < led {
+			leaders = append(leaders, added[i])
+		} else {
+			followers = append(followers, added[i])
+		}
+	}
+	return leaders, followers
+}
+
+// listOf returns the list in [hashorder.Logs] for the leaders or the followers of the broker with some index.
+func listOf(broker int, leads bool) int {
+	if leads {
+		return 2 * broker
+	}
+	return 2*broker + 1
 }

@@ -26,27 +26,35 @@ func Place(brokers []Candidate, partitions, replicationFactor int, draws Draws) 
 	for i, b := range brokers {
 		known[i] = striped.Broker(b)
 	}
-	return place(striped.New(known), partitions, replicationFactor, draws)
+	all := make([][]int32, 0, partitions)
+	err := place(striped.New(known), partitions, replicationFactor, draws, func(replicas []int32) {
+		all = append(all, slices.Clone(replicas))
+	})
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
 }
 
-func place(p *striped.Placer, partitions, replicationFactor int, draws Draws) ([][]int32, error) {
+// place passes the replicas of each partition to add, which must not keep them.
+func place(p *striped.Placer, partitions, replicationFactor int, draws Draws, add func(replicas []int32)) error {
 	p.Start(draws)
 	switch {
 	case replicationFactor <= 0:
-		return nil, refuse(invalidFactor, "must be positive", "Invalid replication factor %d: the replication factor must be positive.", replicationFactor)
+		return refuse(invalidFactor, "must be positive", "Invalid replication factor %d: the replication factor must be positive.", replicationFactor)
 	case p.Unfenced() == 0:
-		return nil, refuse(invalidFactor, "All brokers are currently fenced", "All brokers are currently fenced, or have all their log directories cordoned.")
+		return refuse(invalidFactor, "All brokers are currently fenced", "All brokers are currently fenced, or have all their log directories cordoned.")
 	case replicationFactor > len(p.Brokers()):
-		return nil, refuse(invalidFactor, "cannot be reached because only",
+		return refuse(invalidFactor, "cannot be reached because only",
 			"The target replication factor of %d cannot be reached because only %d broker(s) are registered or some brokers have all their log directories cordoned.",
 			replicationFactor, len(p.Brokers()))
 	}
-	out, room := make([][]int32, 0, partitions), make([]int32, partitions*replicationFactor)
-	for replicas := range slices.Chunk(room, replicationFactor) {
+	replicas := make([]int32, replicationFactor)
+	for range partitions {
 		if !p.Next(replicas) {
-			return nil, refuse("", "does not return", "Kafka does not return: its search for a broker for the replica never ends")
+			return refuse("", "does not return", "Kafka does not return: its search for a broker for the replica never ends")
 		}
-		out = append(out, replicas)
+		add(replicas)
 	}
-	return out, nil
+	return nil
 }

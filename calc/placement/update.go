@@ -3,6 +3,7 @@ package placement
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/partsize/partsize/calc/internal/model/hashorder"
 )
@@ -21,8 +22,15 @@ type newLog struct {
 	number, replica int32
 }
 
-// update is a broker's part of a metadata update.
-type update struct{ leaders, followers hashorder.Logs[newLog] }
+// update is the next metadata update.
+type update struct {
+	unordered []newLog // on brokers with one log directory
+	ordered   []newLog // on the others
+	order     hashorder.Logs
+}
+
+// updates has empty ones. A search places the same topics thousands of times, and an update needs more memory than its result.
+var updates = sync.Pool{New: func() any { return new(update) }}
 
 func (s CreateTopic) apply(c *Cluster) error {
 	return CreateTopics{Topics: []TopicSpec{s.Topic}}.apply(c)
@@ -41,8 +49,8 @@ func (s CreateTopics) apply(c *Cluster) error {
 }
 
 func (s CreateTopics) create(c *Cluster) error {
-	var byID hashorder.Map[*topic]
-	for _, t := range s.Topics {
+	var byID hashorder.Map
+	for i, t := range s.Topics {
 		switch {
 		case c.topics[t.Name] != nil:
 			return fmt.Errorf("duplicate topic %q", t.Name)
@@ -51,51 +59,58 @@ func (s CreateTopics) create(c *Cluster) error {
 		case t.Assignment != nil && len(t.Assignment) != len(t.Partitions):
 			return fmt.Errorf("topic %q: %d partitions, but the assignment lists %d", t.Name, len(t.Partitions), len(t.Assignment))
 		}
-		t.Partitions = slices.Clone(t.Partitions)
-		made := &topic{spec: t}
+		made := c.newTopic(t)
 		c.topics[t.Name] = made
 		c.names = append(c.names, t.Name)
 		if err := c.assign(made); err != nil {
 			return fmt.Errorf("topic %q: %w", t.Name, err)
 		}
-		byID.Put(made, t.ID.hash())
+		byID.Put(int32(i), t.ID.hash())
 	}
-	for _, t := range byID.Keys() {
-		c.announce(t, 0, s.AsFollowers)
+	for _, i := range byID.AppendKeys(nil) {
+		c.announce(c.topics[s.Topics[i].Name], 0, s.AsFollowers)
 	}
 	return c.createLogs()
 }
 
+// newTopic returns a topic without replicas. It reuses the memory of one that had the same name before [Cluster.Restart].
+func (c *Cluster) newTopic(spec TopicSpec) *topic {
+	t := c.former[spec.Name]
+	if t == nil {
+		t = new(topic)
+	}
+	spec.Partitions = append(t.spec.Partitions[:0], spec.Partitions...)
+	*t = topic{spec, t.partitions[:0], t.room[:0]}
+	return t
+}
+
 // assign chooses the brokers for the partitions of a topic that have none.
 func (c *Cluster) assign(t *topic) error {
-	first, assignment := len(t.partitions), t.spec.Assignment
-	if assignment == nil {
-		var err error
-		if assignment, err = place(c.currentPlacer(t.spec.ReplicationFactor), len(t.spec.Partitions)-first, t.spec.ReplicationFactor, c.draws); err != nil {
-			return err
-		}
+	missing, factor := len(t.spec.Partitions)-len(t.partitions), t.spec.ReplicationFactor
+	t.partitions, t.room = slices.Grow(t.partitions, missing), slices.Grow(t.room, missing*min(max(factor, 0), len(c.brokers)))
+	if t.spec.Assignment == nil {
+		return place(c.currentPlacer(factor), missing, factor, c.draws, t.addPartition)
 	}
-	all := 0
-	for _, replicas := range assignment {
-		all += len(replicas)
-	}
-	room := make([]placed, all)
-	t.partitions = slices.Grow(t.partitions, len(assignment))
-	for i, replicas := range assignment {
+	for _, replicas := range t.spec.Assignment {
 		for k, id := range replicas {
 			if _, err := c.at(id); err != nil {
-				return fmt.Errorf("%s-%d: %w", t.spec.Name, first+i, err)
+				return fmt.Errorf("%s-%d: %w", t.spec.Name, len(t.partitions), err)
 			}
 			if slices.Contains(replicas[:k], id) {
-				return fmt.Errorf("%s-%d: duplicate broker %d", t.spec.Name, first+i, id)
+				return fmt.Errorf("%s-%d: duplicate broker %d", t.spec.Name, len(t.partitions), id)
 			}
-			room[k].broker = id
 		}
-		n := len(replicas)
-		t.partitions = append(t.partitions, room[:n:n])
-		room = room[n:]
+		t.addPartition(replicas)
 	}
 	return nil
+}
+
+func (t *topic) addPartition(brokers []int32) {
+	first := len(t.room)
+	for _, id := range brokers {
+		t.room = append(t.room, placed{broker: id})
+	}
+	t.partitions = append(t.partitions, t.room[first:len(t.room):len(t.room)])
 }
 
 // announce adds the partitions of a topic, from first on, to the next update of their brokers.
@@ -108,15 +123,17 @@ func (c *Cluster) announce(t *topic, first int, asFollowers bool) {
 }
 
 func (c *Cluster) announceLog(log newLog, leads bool) {
-	m, _ := c.broker(log.placed().broker) // it was checked when it was assigned
-	switch {
-	case len(m.dirs) == 1:
-		c.unordered = append(c.unordered, log)
-	case leads:
-		m.update.leaders.Add(log.topic.spec.Name, log.number, log)
-	default:
-		m.update.followers.Add(log.topic.spec.Name, log.number, log)
+	at, _ := c.at(log.placed().broker) // it was checked when it was assigned
+	if c.update == nil {
+		c.update = updates.Get().(*update)
 	}
+	u := c.update
+	if len(c.brokers[at].spec.Dirs) == 1 {
+		u.unordered = append(u.unordered, log)
+		return
+	}
+	u.ordered = append(u.ordered, log)
+	u.order.Add(listOf(at, leads), log.topic.spec.Name, log.number)
 }
 
 func (l newLog) placed() *placed { return &l.topic.partitions[l.number][l.replica] }
@@ -125,14 +142,17 @@ func (l newLog) placed() *placed { return &l.topic.partitions[l.number][l.replic
 //
 // Kafka: ReplicaManager.applyDelta.
 func (c *Cluster) createLogs() error {
-	logs := c.unordered
-	for _, m := range c.brokers {
-		if len(m.dirs) > 1 {
-			logs = append(logs, m.update.leaders.Take()...)
-			logs = append(logs, m.update.followers.Take()...)
-		}
+	u := c.update
+	if u == nil {
+		return nil
 	}
-	c.unordered = logs[:0]
+	c.update = nil
+	defer updates.Put(u)
+	logs := u.unordered
+	for _, i := range u.order.Take() {
+		logs = append(logs, u.ordered[i])
+	}
+	u.unordered, u.ordered = logs[:0], u.ordered[:0]
 	for _, log := range logs {
 		spec, replica := &log.topic.spec, log.placed()
 		known := ""

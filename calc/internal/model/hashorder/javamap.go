@@ -1,9 +1,6 @@
 package hashorder
 
-import (
-	"slices"
-	"unicode/utf16"
-)
+import "unicode/utf16"
 
 // String is Java's String.hashCode, over UTF-16 units.
 func String(text string) uint32 {
@@ -19,16 +16,19 @@ func String(text string) uint32 {
 	return h
 }
 
-// Map has the keys of a java.util.HashMap of JDK 17. The zero value is an empty map.
-type Map[K any] struct {
-	entries []entry[K] // those of one bucket are in order of insertion
-	buckets int
-	spare   []entry[K] // memory for [Map.sorted]
+// Map has the keys of a java.util.HashMap of JDK 17. A key is a number that the caller chooses. The zero value is an empty map.
+type Map struct {
+	entries []entry // those of one bucket are in order of insertion
+	buckets uint32
+
+	// Scratch space of [Map.sorted].
+	spare   []entry
+	lengths []int32
 }
 
-type entry[K any] struct {
-	hash uint32
-	key  K
+type entry struct {
+	hash uint32 // its low bits are the bucket
+	key  int32
 }
 
 const (
@@ -38,87 +38,78 @@ const (
 	treesFrom     = 64
 )
 
-func (m *Map[K]) threshold() int { return m.buckets * 3 / 4 }
-
-func (m *Map[K]) bucket(e entry[K]) int { return int(e.hash & uint32(m.buckets-1)) }
-
-// reset empties the map, and keeps its memory.
-func (m *Map[K]) reset() { m.entries, m.buckets = m.entries[:0], 0 }
-
 // Put adds a new key with its hash code.
-func (m *Map[K]) Put(key K, hash uint32) { m.put(entry[K]{hash ^ hash>>16, key}) }
+func (m *Map) Put(key int32, hash uint32) { m.put(entry{hash ^ hash>>16, key}) }
 
-func (m *Map[K]) put(e entry[K]) {
+func (m *Map) put(e entry) {
 	if m.buckets == 0 {
 		m.buckets = initialBuckets
 	}
-	if m.entries == nil {
-		m.entries = make([]entry[K], 0, initialBuckets)
-	}
 	m.entries = append(m.entries, e)
-	if m.buckets < treesFrom && len(m.entries) > longestBucket && m.length(m.bucket(e)) > longestBucket {
+	if m.buckets < treesFrom && len(m.entries) > longestBucket && m.inBucketOf(e) > longestBucket {
 		m.buckets *= 2
 	}
-	if len(m.entries) > m.threshold() {
+	if uint32(len(m.entries)) > m.buckets*3/4 {
 		m.buckets *= 2
 	}
 }
 
-func (m *Map[K]) length(bucket int) (n int) {
-	for _, e := range m.entries {
-		if m.bucket(e) == bucket {
+func (m *Map) inBucketOf(e entry) (n int) {
+	for _, other := range m.entries {
+		if (other.hash^e.hash)&(m.buckets-1) == 0 {
 			n++
 		}
 	}
 	return n
 }
 
-// putAll is HashMap.putAll, which first makes the table large enough for the other map.
-func (m *Map[K]) putAll(other *Map[K]) {
-	n := len(other.entries)
-	if m.buckets == 0 && n > 0 {
+// moveFrom is HashMap.putAll, which first makes the table large enough for the other map. That map must have keys, and is emptied.
+func (m *Map) moveFrom(other *Map) {
+	n := uint32(len(other.entries))
+	if m.buckets == 0 {
 		m.buckets = 1
 		for m.buckets < n*4/3+1 {
 			m.buckets *= 2
 		}
 	}
-	for n > m.threshold() {
+	for n > m.buckets*3/4 {
 		m.buckets *= 2
 	}
 	for _, e := range other.sorted() {
 		m.put(e)
 	}
+	other.entries, other.buckets = other.entries[:0], 0
 }
 
-// sorted returns the entries by bucket, with a counting sort. They are valid until the next call.
-func (m *Map[K]) sorted() []entry[K] {
-	if len(m.entries) <= 1 {
-		return m.entries
+// sorted returns the entries by bucket. They are valid until the next call.
+func (m *Map) sorted() []entry {
+	const few = 8
+	mask := m.buckets - 1
+	if all := m.entries; len(all) <= few { // an insertion sort does not visit the empty buckets
+		for i, e := range all {
+			for ; i > 0 && all[i-1].hash&mask > e.hash&mask; i-- {
+				all[i] = all[i-1]
+			}
+			all[i] = e
+		}
+		return all
 	}
-	next := make([]int32, treesFrom+1) // most tables are so small that this needs no allocation
-	if m.buckets > treesFrom {
-		next = make([]int32, m.buckets+1)
-	}
+	m.spare, m.lengths = append(m.spare[:0], m.entries...), append(m.lengths[:0], make([]int32, m.buckets)...)
 	for _, e := range m.entries {
-		next[m.bucket(e)+1]++
+		m.lengths[e.hash&mask]++
 	}
-	for i := range m.buckets {
-		next[i+1] += next[i]
-	}
-	m.spare = slices.Grow(m.spare[:0], cap(m.entries))
-	sorted := m.spare[:len(m.entries)]
+	next := startsOf(m.lengths)
 	for _, e := range m.entries {
-		sorted[next[m.bucket(e)]] = e
-		next[m.bucket(e)]++
+		m.spare[next[e.hash&mask]] = e
+		next[e.hash&mask]++
 	}
-	return sorted
+	return m.spare
 }
 
-// Keys returns the keys in Java's order of iteration.
-func (m *Map[K]) Keys() []K {
-	keys := make([]K, len(m.entries))
-	for i, e := range m.sorted() {
-		keys[i] = e.key
+// AppendKeys appends the keys in Java's order of iteration.
+func (m *Map) AppendKeys(keys []int32) []int32 {
+	for _, e := range m.sorted() {
+		keys = append(keys, e.key)
 	}
 	return keys
 }

@@ -47,11 +47,13 @@ func NewPlanner(racks *Racks) *Planner {
 	return p
 }
 
-// Reserve makes room for the partitions that will be added, and for all their replicas.
+// Reserve makes room for the partitions and their replicas, before any is added.
 func (p *Planner) Reserve(partitions, replicas int) {
 	p.partitions, p.brokers = slices.Grow(p.partitions, partitions), slices.Grow(p.brokers, replicas)
+	each := replicas / len(p.held) * 5 / 4
+	room := make([]int32, each*len(p.held))
 	for b := range p.held {
-		p.held[b] = slices.Grow(p.held[b], replicas/len(p.held)*5/4)
+		p.held[b], room = room[:0:each], room[each:]
 	}
 }
 
@@ -82,7 +84,7 @@ func (p *Planner) Add(name string, brokers []int32) {
 // scratch is the memory of one call of [Planner.Replace]. A search makes one for each broker of hundreds of placements.
 type scratch struct {
 	ofUsers, internal tally
-	counts            []int // by broker
+	plan              topicPlan
 }
 
 var scratches = sync.Pool{New: func() any { return new(scratch) }}
@@ -91,7 +93,7 @@ func (s *scratch) reset(p *Planner) {
 	ofUsers, internal := p.tallies()
 	s.ofUsers.copyFrom(ofUsers)
 	s.internal.copyFrom(internal)
-	s.counts = slices.Grow(s.counts[:0], len(p.held))[:len(p.held)]
+	s.plan.Planner, s.plan.counts = p, slices.Grow(s.plan.counts[:0], len(p.held))[:len(p.held)]
 }
 
 // Replace returns the moves that replace the replicas of lost brokers, by partition. Nothing else moves, and a partition
@@ -101,14 +103,15 @@ func (p *Planner) Replace(lost []int32) []Move {
 	defer scratches.Put(own)
 	own.reset(p)
 	ofUsers, internal := &own.ofUsers, &own.internal
-	unavailable := slices.Concat(lost, p.excluded)
 	var replicas []int32
 	for _, b := range lost {
 		replicas = append(replicas, p.held[b]...)
 	}
-	slices.Sort(replicas)
-	moves := make([]Move, 0, len(replicas))
-	plan := topicPlan{Planner: p, lost: lost, counts: own.counts}
+	if len(lost) > 1 {
+		slices.Sort(replicas)
+	}
+	moves, plan := make([]Move, 0, len(replicas)), &own.plan
+	plan.lost, plan.unavailable = lost, append(append(plan.unavailable[:0], lost...), p.excluded...)
 	for len(replicas) > 0 {
 		index := p.partitions[replicas[0]].topic
 		topic := p.topics[index]
@@ -116,12 +119,13 @@ func (p *Planner) Replace(lost []int32) []Move {
 		if isInternal(topic.name) {
 			plan.totals = internal
 		}
-		clear(plan.counts)
+		counts := plan.counts
+		clear(counts)
 		for _, b := range p.brokers[topic.from:topic.to] {
-			plan.counts[b]++
+			counts[b]++
 		}
-		for _, b := range unavailable {
-			plan.counts[b] = Unavailable
+		for _, b := range plan.unavailable {
+			counts[b] = Unavailable
 		}
 		for ; len(replicas) > 0 && p.partitions[replicas[0]].topic == index; replicas = replicas[1:] {
 			plan.replace(replicas[0])

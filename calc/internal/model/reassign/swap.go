@@ -5,11 +5,12 @@ import "slices"
 // topicPlan has the moves of one topic.
 type topicPlan struct {
 	*Planner
-	lost    []int32
-	moves   []Move // by partition
-	counts  []int  // by broker: the replicas of this topic
-	totals  *tally // those of all topics
-	scratch []int32
+	lost        []int32
+	unavailable []int32 // those, and the excluded brokers
+	moves       []Move  // by partition
+	counts      []int   // by broker: the replicas of this topic
+	totals      *tally  // those of all topics
+	scratch     []int32
 }
 
 // holders returns the brokers that have the partition of a move, or receive it through another move. The result is valid
@@ -36,7 +37,7 @@ func (t *topicPlan) replace(partition int32) {
 	last := len(t.moves)
 	t.moves = append(t.moves, Move{Partition: partition})
 	holders := t.holders(last)
-	to, ok := t.racks.pickAmong(t.totals.byRack, true, holders, t.counts, t.totals.counts)
+	to, ok := t.totals.pick(holders, t.counts)
 	if !ok || len(holders) == 0 {
 		t.moves = t.moves[:last]
 		return
@@ -54,7 +55,12 @@ func (t *topicPlan) count(broker int32, replicas int) {
 // broker with room that a later one could use.
 func (t *topicPlan) improve() {
 	for len(t.moves) > 1 {
-		fullest := slices.MaxFunc(t.moves, func(a, b Move) int { return t.counts[a.To] - t.counts[b.To] }).To
+		fullest := t.moves[0].To
+		for _, m := range t.moves {
+			if t.counts[m.To] > t.counts[fullest] {
+				fullest = m.To
+			}
+		}
 		room := t.counts[fullest] - 2 // a broker with more would become as full
 		if room < 0 || slices.Min(t.counts) > room {
 			return

@@ -1,12 +1,34 @@
 package reassign
 
 import (
+	"cmp"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
+
+// plainPick compares all brokers that may receive a partition.
+func plainPick(racks *Racks, holders []int32, counts, totals []int) (broker int32, ok bool) {
+	var candidates []int32
+	for b, count := range counts {
+		if count != Unavailable && !slices.Contains(holders, int32(b)) {
+			candidates = append(candidates, int32(b))
+		}
+	}
+	if candidates == nil {
+		return 0, false
+	}
+	inOtherRacks := slices.DeleteFunc(slices.Clone(candidates), func(b int32) bool { return racks.holds(racks.rackOf[b], holders) })
+	if len(inOtherRacks) > 0 {
+		candidates = inOtherRacks
+	}
+	return slices.MinFunc(candidates, func(a, b int32) int {
+		return cmp.Or(counts[a]-counts[b], totals[a]-totals[b], int(racks.ids[a]-racks.ids[b]))
+	}), true
+}
 
 func TestAnOrderedPickEqualsAFullOne(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
@@ -25,11 +47,13 @@ func TestAnOrderedPickEqualsAFullOne(t *testing.T) {
 			for _, b := range holders {
 				counts[b] = max(counts[b], 1)
 			}
-			want, wantOK := racks.Pick(holders, counts, tally.counts)
-			got, ok := racks.pickAmong(tally.byRack, true, holders, counts, tally.counts)
+			want, wantOK := plainPick(&racks, holders, counts, totals)
+			got, ok := tally.pick(holders, counts)
 			require.Equal(t, wantOK, ok)
 			require.Equal(t, want, got)
-			tally.add(random.Int32N(int32(brokers)), 2*random.IntN(2)-1)
+			b, added := random.Int32N(int32(brokers)), 2*random.IntN(2)-1
+			tally.add(b, added)
+			totals[b] += added
 		}
 	}
 }

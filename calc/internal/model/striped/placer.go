@@ -78,14 +78,17 @@ type Placer struct {
 
 // New returns the placer for some brokers.
 func New(brokers []Broker) *Placer {
-	p, rings, byHash := &Placer{brokers: brokers}, map[rack]*rackRings{}, new(hashorder.Map[rack])
+	p, rings, byHash := &Placer{brokers: brokers}, map[rack]*rackRings{}, new(hashorder.Map)
+	var r *rackRings
 	for _, b := range brokers {
 		name := rack{b.Rack, b.Racked}
-		r := rings[name]
+		if r == nil || r.rack != name {
+			r = rings[name]
+		}
 		if r == nil {
 			r = &rackRings{rack: name}
 			rings[name] = r
-			byHash.Put(name, name.hash())
+			byHash.Put(int32(len(p.byName)), name.hash())
 			p.byName = append(p.byName, r)
 		}
 		if b.Fenced {
@@ -95,10 +98,11 @@ func New(brokers []Broker) *Placer {
 			p.unfenced++
 		}
 	}
-	for _, name := range byHash.Keys() {
-		slices.Sort(rings[name].fenced.sorted)
-		slices.Sort(rings[name].unfenced.sorted)
-		p.mapOrder = append(p.mapOrder, rings[name])
+	for _, i := range byHash.AppendKeys(nil) {
+		r := p.byName[i]
+		slices.Sort(r.fenced.sorted)
+		slices.Sort(r.unfenced.sorted)
+		p.mapOrder = append(p.mapOrder, r)
 	}
 	slices.SortStableFunc(p.byName, func(a, b *rackRings) int {
 		if a.named != b.named {

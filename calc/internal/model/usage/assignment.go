@@ -32,5 +32,5 @@ func (p *Placement) assignment(l *layout) (brokers [][]int32, dirs [][]string) {
 // PlacementsDiffer reports whether the fullest log directory depends on the random placement.
 func (e *Evaluation) PlacementsDiffer() bool {
 	layouts, _ := e.chosenLayouts() // after an error, there are none
-	return slices.ContainsFunc(layouts, func(l *layout) bool { return e.score(l, NoFailure) != e.score(layouts[0], NoFailure) })
+	return slices.ContainsFunc(layouts, func(l *layout) bool { return e.score(l, NoFailure, 0) != e.score(layouts[0], NoFailure, 0) })
 }

@@ -56,7 +56,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		l.repairs.storeBySize = func(moves []move) [][]int32 { return e.storeBySize(loads, moves) }
 	}
 	if e.repairsBySize() {
-		l.improveRepair = func(lost []int32, byCount []move) []move { return b.improveRepair(l, lost, byCount) }
+		l.bySize = b
 	}
 	return l
 }

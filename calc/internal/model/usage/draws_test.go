@@ -77,7 +77,7 @@ func TestASketchHasThePlacementOfItsLayout(t *testing.T) {
 			require.Equal(t, e.sketchOf(l), e.newController().sketch(l.seed))
 			score, err := e.sketchScorer()(i)
 			require.NoError(t, err)
-			require.Equal(t, e.score(l, NoFailure), score)
+			require.Equal(t, e.score(l, NoFailure, 0), score)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package usage
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"sync"
@@ -223,13 +224,12 @@ type layout struct {
 	internalIn   []int     // by log directory, the number of replicas of internal topics
 	topUps       TopUps
 
-	// improveRepair may be nil. It returns better moves than those by count, or the same.
-	improveRepair func(lost []int32, byCount []move) []move
+	bySize *balancing // not nil if it improves the repairs; see [balancing.improveRepair]
 
 	repairs    repairPlanner
 	mutex      sync.Mutex // for the fields below
 	refills    []*layout  // see [Placement.refilled]
-	reassigned map[reassignment][]delivery
+	reassigned map[reassignment]*reassigned
 }
 
 // NewPlacement prepares the placement of topics on a cluster. Replicas are placed when they are first needed.
@@ -305,7 +305,7 @@ const unnamed = "topic"
 
 // place creates the topics as the controller and the brokers do.
 func (p *Placement) place(seed int64) (*layout, error) {
-	var specs []placement.TopicSpec
+	specs := make([]placement.TopicSpec, 0, len(p.topics))
 	var loads []placement.Load // Kafka does not look at them
 	first, partitions := make(map[string]int, len(p.topics)), 0
 	for _, t := range p.topics {
@@ -327,21 +327,24 @@ func (p *Placement) place(seed int64) (*layout, error) {
 			dirsOf, room = append(dirsOf, room[:0:t.Replication]), room[t.Replication:]
 		}
 	}
-	name, offset := "", 0
-	put := func(dir int, partition placement.Partition) {
-		if partition.Topic != name {
-			name, offset = partition.Topic, first[partition.Topic]
-		}
-		n := offset + int(partition.Number)
-		dirsOf[n] = append(dirsOf[n], int32(dir))
-	}
 	created, added := make([]placement.TopicSpec, len(specs)), make([]placement.AddPartitions, len(specs))
 	for k, i := range p.topicOrder(seed) {
 		created[k], added[k] = SplitAdded(specs[i], p.topics[i].Added())
 	}
-	if err := p.create(seed, created, added, put); err != nil {
+	c, release, err := p.emptyCluster(seed, specs)
+	if err == nil {
+		err = CreateTopics(c, seed, created)
+	}
+	if err == nil {
+		err = AddPartitions(c, added)
+	}
+	if err != nil {
 		return nil, err
 	}
+	for name, offset := range first {
+		c.AppendDirs(dirsOf[offset:], name)
+	}
+	release()
 	if p.occupied != nil {
 		return p.occupiedLayout(seed, dirsOf)
 	}
@@ -357,33 +360,27 @@ func (p *Placement) topicOrder(seed int64) (order []int) {
 	return append(order, p.CreationOrder(seed, own, func(i int) string { return p.topics[i].Name })...)
 }
 
-// create creates topics, adds partitions to them, and passes each replica's log directory to put.
-func (p *Placement) create(seed int64, specs []placement.TopicSpec, added []placement.AddPartitions, put func(dir int, p placement.Partition)) error {
-	newCluster := placement.NewCounted
+// emptyCluster returns the brokers for some topics. After release, another placement may use them.
+func (p *Placement) emptyCluster(seed int64, specs []placement.TopicSpec) (c *placement.Cluster, release func(), err error) {
 	isPinned := func(t placement.TopicSpec) bool { return t.Dirs != nil && t.Name != p.Divisible.Topic }
 	if p.PinsDivisible() || slices.ContainsFunc(specs, isPinned) {
-		newCluster = placement.NewCluster
+		c, err = placement.NewCluster(p.Version, placement.FewestLogs, ControllerSeed(seed), p.Brokers)
+		return c, func() {}, err
 	}
-	c, err := newCluster(p.Version, placement.FewestLogs, ControllerSeed(seed), p.Brokers)
-	if err == nil {
-		err = CreateTopics(c, seed, specs)
+	spare, _ := spareClusters.Get().(*spareCluster)
+	if spare != nil && spare.shape == p.shape() {
+		spare.Restart(ControllerSeed(seed))
+	} else {
+		spare = &spareCluster{shape: p.shape()}
+		spare.Cluster, err = placement.NewCounted(p.Version, placement.FewestLogs, ControllerSeed(seed), p.Brokers)
 	}
-	if err == nil {
-		err = AddPartitions(c, added)
-	}
-	if err != nil {
-		return err
-	}
-	for r := range c.Replicas {
-		put(r.Dir, r.Partition)
-	}
-	return nil
+	return spare.Cluster, func() { spareClusters.Put(spare) }, err
 }
 
 func (p *Placement) newLayout(seed int64, dirsOf [][]int32) *layout {
 	l := &layout{
 		seed: seed, dirsOf: dirsOf, partitionsOf: make([][]int32, len(p.Dirs)), internalIn: make([]int, len(p.Dirs)),
-		reassigned: map[reassignment][]delivery{},
+		reassigned: map[reassignment]*reassigned{},
 	}
 	counts, all := make([]int, len(p.Dirs)), 0
 	for _, dirs := range dirsOf[:min(p.partitions, len(dirsOf))] {
@@ -427,4 +424,16 @@ func (p *Placement) scale(dir int, b, disk units.Bytes) units.Bytes {
 		return b
 	}
 	return units.Bytes(intmath.MulDivUp(int64(b), int64(disk), int64(d.Size)))
+}
+
+// unscale returns the most bytes of a log directory for which [Placement.scale] stays within a level.
+func (p *Placement) unscale(dir int, level, disk units.Bytes) units.Bytes {
+	d := &p.Dirs[dir]
+	switch from, to := p.dirsOfBroker(d.Broker); {
+	case disk == 0:
+		return level / units.Bytes(to-from)
+	case d.Size == 0:
+		return math.MaxInt64
+	}
+	return units.Bytes(intmath.MulDiv(int64(level), int64(d.Size), int64(disk)))
 }

@@ -61,10 +61,17 @@ func (p *Placement) rememberedLayout(seed int64) (*layout, error) {
 	return l.layout, l.err
 }
 
+// spareClusters has clusters that have placed a layout. The next seed usually needs the same brokers, and as much memory.
+var spareClusters sync.Pool
+
+type spareCluster struct {
+	*placement.Cluster
+	shape shape
+}
+
 // reassignment identifies the repair of one failure in a layout.
 type reassignment struct {
 	failure Failure
-	scope   Scope
 	number  int   // among those that are tried
 	lost    int32 // the first broker
 }
@@ -75,14 +82,23 @@ type delivery struct {
 	partitions []int32
 }
 
-// deliveries returns the result of a reassignment. Only the first call calculates it.
-func (l *layout) deliveries(r reassignment, reassign func() []delivery) []delivery {
+// reassigned is what is known of a reassignment. Each slice is nil until it is needed.
+type reassigned struct {
+	moves      []move
+	deliveries [Broker + 1][]delivery // by scope
+}
+
+// deliveries returns what the units receive in a reassignment. Unless that is known, it calls advance, which may leave it unknown.
+func (l *layout) deliveries(id reassignment, scope Scope, advance func(known *reassigned)) []delivery {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	all, known := l.reassigned[r]
-	if !known {
-		all = reassign()
-		l.reassigned[r] = all
+	known := l.reassigned[id]
+	if known == nil {
+		known = new(reassigned)
+		l.reassigned[id] = known
 	}
-	return all
+	if known.deliveries[scope] == nil {
+		advance(known)
+	}
+	return known.deliveries[scope]
 }

@@ -16,14 +16,13 @@ type repair struct {
 	placed *layout
 
 	// Scratch space of [repair.store].
-	received      [][]int32 // by log directory
-	added, counts []int     // by log directory, and by broker
-	used          []int     // the log directories that have added logs
-	stored        []replica
-	receivers     []int32
-	starts        []int // by broker, of its moves in sorted
-	sorted        []move
-	logs          hashorder.Logs[move]
+	received  [][]int32 // by log directory
+	added     []int     // by log directory
+	used      []int     // the log directories that have added logs
+	stored    []replica
+	receivers []int32
+	sorted    []move
+	logs      hashorder.Logs
 }
 
 // repairPlanner serves all failures of one layout.
@@ -77,7 +76,9 @@ func (r *repairPlanner) prepare(p *Placement, l *layout) {
 }
 
 // replace returns the moves that replace the replicas of lost brokers.
-func (r *repair) replace(lost []int32) []move {
+func (r *repair) replace(lost []int32) []move { return r.improved(lost, r.replaceByCount(lost)) }
+
+func (r *repair) replaceByCount(lost []int32) []move {
 	shared := &r.placed.repairs
 	shared.once.Do(func() { shared.prepare(r.Placement, r.placed) })
 	planned := shared.planner.Replace(lost)
@@ -85,17 +86,33 @@ func (r *repair) replace(lost []int32) []move {
 	for i, m := range planned {
 		moves[i] = move{shared.created[m.Partition], m.To}
 	}
-	if improve := r.placed.improveRepair; improve != nil {
-		return improve(lost, moves)
-	}
 	return moves
 }
 
-// deliveries returns what each log directory or broker receives when only the replicas of lost brokers move.
-func (r *repair) deliveries(id reassignment, lost []int32) []delivery {
-	return r.placed.deliveries(id, func() []delivery {
-		moves := r.replace(lost)
-		return r.delivered(id.scope, moves, r.storeReplaced(moves))
+func (r *repair) improved(lost []int32, byCount []move) []move {
+	if b := r.placed.bySize; b != nil {
+		return b.improveRepair(r.placed, lost, byCount)
+	}
+	return byCount
+}
+
+// deliveries returns what each unit of a clearance receives when only the replicas of lost brokers move. It may return nil if no unit
+// would exceed the level.
+func (r *repair) deliveries(id reassignment, lost []int32, c *clearance) []delivery {
+	return r.placed.deliveries(id, c.scope, func(known *reassigned) {
+		if c.holdsAllOf(lost) {
+			return
+		}
+		if known.moves == nil {
+			byCount := r.replaceByCount(lost)
+			if c.holdsImproved(byCount) {
+				return
+			}
+			known.moves = r.improved(lost, byCount)
+		}
+		if !c.holds(known.moves) {
+			known.deliveries[c.scope] = r.delivered(c.scope, known.moves, r.storeReplaced(known.moves))
+		}
 	})
 }
 
@@ -145,18 +162,14 @@ func (r *repair) storeReplaced(moves []move) [][]int32 {
 func (r *repair) store(moves []move) [][]int32 {
 	if r.received == nil {
 		r.received, r.added = make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs))
-		r.counts, r.starts = make([]int, len(r.Brokers)), make([]int, len(r.Brokers))
 	}
-	received, added, counts := r.received, r.added, r.counts
+	received, added := r.received, r.added
 	for _, dir := range r.used {
-		received[dir], added[dir], counts[r.Dirs[dir].Broker] = nil, 0, 0
+		received[dir], added[dir] = nil, 0
 	}
 	r.used = r.used[:0]
 	logs := func(dir int) int { return len(r.placed.partitionsOf[dir]) + r.placed.internalIn[dir] + added[dir] }
 	candidates := r.candidates()
-	for _, m := range moves {
-		counts[m.to]++
-	}
 	r.stored = r.stored[:0]
 	for _, m := range r.inCreationOrder(moves) {
 		dir := slices.MinFunc(candidates[m.to], func(a, b int) int { return logs(a) - logs(b) })
@@ -185,28 +198,15 @@ func (r *repair) inCreationOrder(moves []move) []move {
 	if len(r.Dirs) == len(r.Brokers) {
 		return moves // no broker has a choice
 	}
-	r.sorted = append(r.sorted[:0], moves...)
-	sorted, start := r.sorted, 0
-	for _, broker := range r.receiversOf(moves) {
-		r.starts[broker], start = start, start+r.counts[broker]
-	}
 	for _, m := range moves {
-		sorted[r.starts[m.to]] = m
-		r.starts[m.to]++
-	}
-	logs, first := &r.logs, 0 // first is that of the moves to one broker
-	for k, m := range sorted {
-		if k == first && r.counts[m.to] == 1 {
-			first++
-			continue
-		}
 		i := r.topicOf(m.partition)
-		logs.Add(cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]), m)
-		if k+1 == len(sorted) || sorted[k+1].to != m.to {
-			first += copy(sorted[first:], logs.Take())
-		}
+		r.logs.Add(int(m.to), cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]))
 	}
-	return sorted
+	r.sorted = r.sorted[:0]
+	for _, i := range r.logs.Take() {
+		r.sorted = append(r.sorted, moves[i])
+	}
+	return r.sorted
 }
 
 // candidateDirs returns each broker's log directories that accept new replicas, in Kafka's order among equals.
