@@ -66,8 +66,9 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 			if !reflect.DeepEqual(now.Brokers, c.brokersMerged) {
 				d.Brokers = c.withTyped(now, cluster.BrokersOf(d), settings)
 			}
+			on := cluster.BrokersOf(d)
 			for i := range d.Topics {
-				c.place(&d.Topics[i], f.Places, cluster.BrokersOf(d))
+				c.place(&d.Topics[i], f.Places, on)
 			}
 		}
 	})
