@@ -186,3 +186,16 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 func hasField(key string) bool {
 	return key != link.Service && key != link.Plan && (store.IsClusterKey(key) || view.IsObserved(key) || key == view.NameKey)
 }
+
+func TestAUsageLimitAloneIsNoChangeOnThePageOrOnItsCard(t *testing.T) {
+	t.Parallel()
+	for _, typed := range []string{"", "max.disk.usage=75%"} {
+		local := memory{}
+		p := &planner{visitor: browse(t, local, store.EmptyChangeLink())}
+		planShapes[len(planShapes)-1](p)
+		p.PlanChange()
+		p.typeAll(0, typed)
+		assert.Contains(t, p.answer().Headline.String(), "The data fits", typed)
+		p.checkWaysOut(local)
+	}
+}

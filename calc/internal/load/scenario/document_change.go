@@ -70,11 +70,13 @@ func (in *Input) withChange(plain Input, d planfile.Document, hasArguments bool)
 	return d
 }
 
-// sameValues is [planfile.Document.Equal] without the choice of a topic.
+// sameValues is [planfile.Document.Equal] without the choice of a topic, and without the origins of its values.
 func sameValues(a, b planfile.Document) bool {
 	a.Baseline, b.Baseline = nil, nil
-	for i := range b.Topics {
-		b.Topics[i].Chosen = false
+	for _, rows := range [][]planfile.Row{a.Topics, b.Topics} {
+		for i := range rows {
+			rows[i].Chosen, rows[i].Origins = false, nil
+		}
 	}
 	return a.Equal(b)
 }
