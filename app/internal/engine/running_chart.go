@@ -76,10 +76,10 @@ func (s *scanned) bar(d *answer.ScanLogDir, labelled bool) view.Chart {
 	}
 	var used units.Bytes
 	var spoken []string
-	for _, p := range s.parts(afterDeletion(d)) {
+	for k, p := range s.parts(afterDeletion(d)) {
 		if p.bytes > 0 {
 			add(p.class, p.label, p.bytes, 0.5)
-			used, spoken = used+p.bytes, append(spoken, p.label+" "+s.size(p.bytes))
+			used, spoken = used+p.bytes, append(spoken, s.withSize(d, k, p))
 		}
 	}
 	now := x

@@ -369,9 +369,10 @@ func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
 		if dirs[i].Used == nil {
 			continue
 		}
-		for _, p := range s.parts(afterDeletion(s.selected(dirs[i].Name))) { // as in its bar
+		d := afterDeletion(s.selected(dirs[i].Name)) // as in its bar
+		for k, p := range s.parts(d) {
 			if len(s.LogDirs) == 1 {
-				p.label += " " + s.size(p.bytes)
+				p.label = s.withSize(d, k, p)
 			}
 			if item := (view.LegendItem{Swatch: chart.Swatch(p.class), Label: p.label}); p.bytes > 0 && !slices.Contains(items, item) {
 				items = append(items, item)
@@ -379,4 +380,12 @@ func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
 		}
 	}
 	return items
+}
+
+// withSize returns the label and the size of the part with an index in [scanned.parts]. A finding does not count the reserved blocks.
+func (s *scanned) withSize(d *answer.ScanLogDir, index int, p part) string {
+	if reserved := d.ReservedBlocks; index == 0 && reserved > 0 {
+		return fmt.Sprintf("%s %s, plus %s of reserved blocks", p.label, s.size(p.bytes-reserved), s.size(reserved))
+	}
+	return p.label + " " + s.size(p.bytes)
 }

@@ -125,6 +125,8 @@ func (m *model) logDirResults() []LogDir {
 			}
 			if partial { // the rest may be in replicas that the input does not show
 				r.NotInReplicas = nil
+			} else if used := v.dirs[0].Used; used != nil && v.total > 0 && m.disk == 0 { // a typed size replaces df
+				r.ReservedBlocks = min(max(v.used()-*used, 0), v.outside())
 			}
 			// The total of du includes the replicas that were not listed. Without any listed replica, the directory may be only a mount
 			// point from df, whose total includes other files.

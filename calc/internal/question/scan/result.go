@@ -186,6 +186,9 @@ type LogDir struct {
 	// Unmeasured are the topics on the volume whose throughput is unknown.
 	Unmeasured []string `json:"unmeasured_topics"`
 
+	// ReservedBlocks is the part of NotInReplicas that df shows as neither used nor available.
+	ReservedBlocks units.Bytes `json:"-"`
+
 	// Shares has the three largest topics of the cluster, and then all others with the name "".
 	Shares []Share `json:"-"`
 	Series *Series `json:"-"` // nil without a forecast, or with unmeasured topics

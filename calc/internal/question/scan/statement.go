@@ -273,7 +273,8 @@ func (r *Result) atRisk(s summary, isOld bool) statement {
 			st.Reason.Link = brief.Because
 		}
 		switch {
-		case isOld: // the fact has the date of the snapshot, which a shorter one would lose
+		case isOld: // the fact has the date of the snapshot, which a shorter one would lose, so the cause gets its own sentence
+			st.Reason, st.next = brief.Reason{}, []brief.Part{st.Reason.Cause}
 		case s.state.Unmeasured: // the condition of the outlook would leave no room for the cause
 			st.Fact = s.state.Usage
 			st.Reason.Link = brief.And

@@ -239,7 +239,7 @@ func (r *Result) shift() (s brief.Shift, ok bool) {
 	return r.rise()
 }
 
-// riseAfter returns the peak of a disk if that is above the usage limit, or over a tenth above the level after a drop.
+// riseAfter returns the peak of a disk, which a plan of the same change shows, unless it is about the level after a drop.
 func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
 	peak := d.levelOf(r.model.peakAfterDrop(d))
 	isAboveLimit := peak.Size > 0 && r.model.limit().Status(peak.Bytes, peak.Size) != brief.OK
@@ -248,7 +248,8 @@ func (r *Result) riseAfter(dropped brief.Level, d *LogDir) (none brief.Level) {
 		level = scaled(dropped.Bytes, peak.Size, dropped.Size)
 	}
 	isHigher := peak.Bytes > level && (brief.Shift{From: dropped, To: peak}).Shows(brief.Words{Units: r.Units})
-	if len(d.dir.volume.guessed) > 0 || !isHigher || !isAboveLimit && peak.Bytes <= sum(level, level/10) {
+	tolerance := cmp.Or(peak.Size/100, level/10) // one percentage point, if the size is known
+	if len(d.dir.volume.guessed) > 0 || !isHigher || !isAboveLimit && peak.Bytes <= sum(level, tolerance) {
 		return none
 	}
 	return peak
