@@ -132,7 +132,7 @@ func (v *View) transport(log *view.Log) any {
 		label = "Replay"
 	}
 	slider := ui.El("input", ui.Attrs{"id", sliderID, "type", "range", "min", ui.Int(log.Window.From), "max", ui.Int(log.Window.To), "data-text", "[" + ui.Int(y.at) + "]", "VALUE", ui.Int(y.at),
-		"aria-label", "Time. Arrow keys step through events, and Space plays.", "aria-valuetext", y.frame.Clock})
+		"aria-label", "Time. Arrow keys step through events, and Space starts or pauses the animation.", "aria-valuetext", y.frame.Clock})
 	return []any{
 		ui.El("div.transport",
 			button(actPlayLog, actPlayLog, "", label, symbol(play), ui.El("span", label)),

@@ -94,3 +94,12 @@ func TestOnlyAChangeNamesItsCurveAtAThreshold(t *testing.T) {
 	v.click("Change a running cluster").enter("topics.0.retention.ms", "3d")
 	assert.Regexp(t, "With (it|the change)", plain(v.text("picture")))
 }
+
+func TestAFixNamesItsGainAndLeavesTheSentenceToToday(t *testing.T) {
+	t.Parallel()
+	v := visit(t, "v=1&produce=1KiB/s&retention.ms=1d&segment.index.bytes=1KiB")
+	assert.NotContains(t, v.text(view.PartWhy), "Today")
+	assert.Regexp(t, `1\d segments per partition, not 24\d`, plain(v.fixes()[0].attribute("title")))
+	v.use(v.fixes()[0], "")
+	assert.Regexp(t, "^Today:", v.text(view.PartWhy))
+}
