@@ -55,6 +55,7 @@ type typing struct {
 	field, text string
 	first       string // the text before the first key
 	unit        string // the last one that the field has shown in full
+	lender      string // the text of another field that has that unit, or ""
 }
 
 // Typed returns the value that a text in a field stands for. key is the field's setting. shown are the texts that may have its
@@ -63,7 +64,10 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 	t := &s.typing
 	if t.field != field {
 		*t = typing{field: field}
-		for _, before := range shown {
+		for i, before := range shown {
+			if i > 0 && t.unit == "" {
+				t.lender = before
+			}
 			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
 		}
 		t.first = t.text
@@ -72,10 +76,25 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 		}
 	}
 	if isDeletion := strings.HasPrefix(t.text, text); !isDeletion { // deleting from 5min passes through 5m
-		t.unit = cmp.Or(unitIn(key, withPeriod(key, text, t.unit)), t.unit)
+		if typed := unitIn(key, withPeriod(key, text, t.unit)); typed != "" {
+			t.unit, t.lender = typed, ""
+		}
 	}
 	t.text = text
-	return Completed(key, text, t.unit)
+	return Completed(key, text, nearestUnit(text, t.unit, t.lender))
+}
+
+// largerRates follow the units below the usual one of a throughput.
+var largerRates = map[string]string{"kB/s": "MB/s", "KB/s": "MB/s", "KiB/s": "MiB/s"} //text:no
+
+// nearestUnit returns the unit in which a number is nearest to the throughput of another field. Below 500kB/s, 1.5 is in MB/s.
+func nearestUnit(text, unit, lender string) string {
+	const halfway = 32 // to a factor of 1,000
+	number, _ := positiveNumber(text)
+	if other, _ := positiveNumber(strings.TrimSuffix(strings.TrimSpace(lender), unit)); number*halfway < other {
+		return cmp.Or(largerRates[unit], unit)
+	}
+	return unit
 }
 
 // EndTyping makes the next call of [Store.Typed] start from what its field shows.

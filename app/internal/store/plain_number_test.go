@@ -76,3 +76,25 @@ func TestUnitSurvivesDeletingKeyByKey(t *testing.T) {
 	s.EndTyping()
 	assert.Equal(t, "2d", s.Typed("field", "segment.ms", "2", "", "7d"), "the placeholder")
 }
+
+func TestAThroughputBorrowsTheUnitInWhichItIsNearest(t *testing.T) {
+	for _, c := range []struct{ above, typed, want string }{
+		{"500kB/s", "1.5", "1.5MB/s"},
+		{"500KiB/s", "2", "2MiB/s"},
+		{"500kB/s", "300", "300kB/s"},
+		{"500kB/s", "20", "20kB/s"},
+		{"6kB/s", "1.5", "1.5kB/s"},
+		{"400GB/d", "1.5", "1.5GB/d"},
+		{"500MB/s", "1.5", "1.5MB/s"},
+	} {
+		s, got := New(nil), ""
+		for i := range c.typed {
+			got = s.Typed("field", PerTopic, c.typed[:i+1], "", c.above)
+		}
+		assert.Equal(t, c.want, got, "%+v", c)
+	}
+	s := New(nil)
+	s.Typed("field", PerTopic, "3kB/s", "", "500kB/s")
+	assert.Equal(t, "2kB/s", s.Typed("field", PerTopic, "2"), "the unit was typed")
+	assert.Equal(t, "2kB/s", New(nil).Typed("field", PerTopic, "2", "500kB/s"), "the field's own")
+}
