@@ -136,7 +136,7 @@ func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
 		"an assignment beside broker lines":     {"--format=all-properties assigned", "", "assignment"},
 		"a scheduled change":                    {asPlan + "scheduled", "^1 .*scheduled changes are not included", "assignment"},
 		"a new topic inherits today's configs":  {"orders segment.ms=1h --with" + added, "--topic new .*--config segment.ms=3600000", ""},
-		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*my-topic --add-config retention.ms=345600000 .*only the disk usage", ""},
+		"the topics behind a disk usage":        {asPlan + "brokers=3 disk=1TB disk.used=50% retention=3d --with retention=4d" + added, "^1 .*TOPIC_NAME --add-config retention.ms=345600000 .*only the disk usage", ""},
 		"the moves of typed topics":             {"table measured brokers=3 --with brokers=2", "^1 .*needs a reassignment", ""},
 		"a broker setting beside a new topic":   {"broker brokers=3 disk=1TB disk.used=50% --with log.cleaner.threads=2" + added, "^1 .*log.cleaner.threads=2", ""},
 		"a name that a running topic rules out": {asPlan + "dotted colliding", "^2 .*collide", ""},
@@ -159,7 +159,7 @@ func TestGuardsAnExportNamesWhatItLeavesOut(t *testing.T) {
 		"a larger segment deletes nothing":      {"segment.ms=1h --with segment.ms=2h", "^0 ", "sooner"},
 		"a resource has the service's factor":   {"--format=strimzi --service=confluent-cloud retention=1d", "replicas: 3", ""},
 		"a typed topic keeps its name":          {"a:throughput=1kB/s a:retention=1d", "--entity-name a ", ""},
-		"an unnamed topic gets a placeholder":   {"throughput=1kB/s retention=1d --with retention=2d" + added, "--entity-name my-topic", ""},
+		"an unnamed topic gets a placeholder":   {"throughput=1kB/s retention=1d --with retention=2d" + added, "--entity-name TOPIC_NAME", ""},
 		"an invalid value":                      {"orders retention=soon", "^2 ", ""},
 	})
 }
@@ -192,7 +192,7 @@ func TestGuardsAnExportKnowsWhereEachValueIsFrom(t *testing.T) {
 		"a warning is repeated for each topic":    {"orders clicks --with log.cleaner.threads=2", "^1 ", "on the brokers.*on the brokers"},
 		"a producer's setting needs no listing":   {asPlan + "sizes linger.ms=5", "^0 ", "not read"},
 		"an invalid value counts as the default":  {"invalid --format=json log.retention.ms=3d", `"before": ""`, ""},
-		"a real name becomes the placeholder":     {"named --with retention=2d", "--entity-name topic ", "my-topic"},
+		"a real name becomes the placeholder":     {"named --with retention=2d", "--entity-name topic ", "TOPIC_NAME"},
 		"a listed topic may be tiered":            {"orders clicks --with remote.storage.enable=false", "^0 ", anyLoss},
 		"a tiered topic loses its remote records": {"orders tiered --with remote.storage.enable=false", "^2 .*delete records of tiered", ""},
 		"a tiered topic's loss looks local":       {"orders tiered --with tiered:retention=1d orders:retention=9d", "permanently deletes.*remote", ""},

@@ -28,7 +28,7 @@ func TestGuardsAChangeOfASavedPlanIsExported(t *testing.T) {
 		"a new topic is dropped":           {two + "--with " + added, "^0 .*--topic new --partitions 4", "--topic [ab] |retention.ms="},
 		"it lacks the simulated retention": {one + "--with " + added, "--topic new .*retention.ms=259200000", ""},
 		"a resource drops it in silence":   {one + "--format=strimzi --with " + added, "^1 .*Not included.*new:partitions", ""},
-		"the only topic loses its name":    {one + "--with a:retention=9d", "^0 .*--entity-name a ", "my-topic"},
+		"the only topic loses its name":    {one + "--with a:retention=9d", "^0 .*--entity-name a ", "TOPIC_NAME"},
 	})
 }
 

@@ -41,6 +41,6 @@ func TestGuardsANewTopicGetsOnlyACutThatStays(t *testing.T) {
 	for settings, days := range map[string]int64{"retention=2d restore=5d": 10, "retention=2d restore=5d fraud:retention=1d": 1, "retention=2d": 2} {
 		_, script, warnings := runIn(t, strings.Fields(change+settings)...)
 		assert.Contains(t, script, fmt.Sprintf("--config retention.ms=%d ", days*86_400_000), "%s: %s", settings, warnings)
-		assert.Contains(t, script, "has my-topic retention.ms 864000000 172800000", settings)
+		assert.Contains(t, script, "has TOPIC_NAME retention.ms 864000000 172800000", settings)
 	}
 }

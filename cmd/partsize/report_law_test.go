@@ -307,7 +307,6 @@ func TestEveryRowOfAReportIsTrue(t *testing.T) {
 			assertSumAddsUp(t, report)
 			assertCostsCanBeRepeated(t, report, strings.Contains(line, "broker.price"))
 			assert.Empty(t, keyInProse.FindAllString(notProse.ReplaceAllString(report, ""), -1), "an approver sees no key")
-			assert.NotContains(t, report, "my-topic")
 			fixes := q.assertOptionsAreTrue(t, report)
 			if strings.Contains(report, "**above the limit**") && q.usedPercent > 0 && !strings.Contains(q.today, "aiven") { // it sells only some counts
 				assert.Positive(t, fixes, "more brokers are always an alternative")

@@ -200,9 +200,8 @@ func assertReportHasTheExport(t *testing.T, report string, q handedOver) {
 		assert.NotContains(t, report, "```")
 		return
 	}
-	asReported := strings.NewReplacer("my-topic", "TOPIC_NAME") // a report names no topic that the user did not enter
-	assert.Contains(t, report, "```sh\n"+asReported.Replace(script)+"```")
-	for line := range strings.Lines(asReported.Replace(stderr)) {
+	assert.Contains(t, report, "```sh\n"+script+"```")
+	for line := range strings.Lines(stderr) {
 		warning := strings.TrimPrefix(line, "partsize: warning: ")
 		if date := deadlineOfExport.FindStringSubmatch(warning); date != nil { // the report has it at its top
 			warning = date[1]

@@ -95,7 +95,7 @@ func TestOwnSizeOverTheExampleAndTry(t *testing.T) {
 	p.waitFor("#log-chart .try-curve")
 	assert.Equal(t, 2, p.count(".caution.bad"), "beside the row and beside the command")
 	p.waitText("#apply .lines", "records that are older than 1 day")
-	assert.Equal(t, `kafka-configs.sh --bootstrap-server "$BOOTSTRAP_SERVER" --alter --entity-type topics --entity-name my-topic --add-config retention.ms=86400000`,
+	assert.Equal(t, `kafka-configs.sh --bootstrap-server "$BOOTSTRAP_SERVER" --alter --entity-type topics --entity-name TOPIC_NAME --add-config retention.ms=86400000`,
 		p.export("#apply .cmd button"))
 
 	p.set(tryField("retention.ms"), "soon")

@@ -288,7 +288,7 @@ func TestAChangeToADashboardsRetentionHasCommands(t *testing.T) {
 	}
 	v := sixBrokers(t).fill("today:disk.used=55 today:retention.ms=7d retention.ms=3d")
 	assert.Contains(t, commands(v).Text, "--add-config retention.ms=259200000")
-	assert.Regexp(t, "Replace my-topic", commands(v).Warnings)
+	assert.Regexp(t, "Replace TOPIC_NAME", commands(v).Warnings)
 
 	v.fill("throughput.factor=3 throughput.for=4 throughput.in=45d")
 	startsToday := func(c control) bool { return strings.Contains(c.text(), "The cut starts today, before the load") }

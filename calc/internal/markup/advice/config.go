@@ -149,8 +149,8 @@ func exported(topic string, settings []Setting) []string {
 		configFlags(settings)...)
 }
 
-// PlaceholderTopic stands for a topic whose name is unknown.
-const PlaceholderTopic = "my-topic"
+// PlaceholderTopic stands for a topic whose name is unknown. Nobody takes it for a real one.
+const PlaceholderTopic = "TOPIC_NAME" //text:no
 
 // ExportUndo returns the command that undoes an [Export], or the one that shows the old values if they are unknown. It returns
 // none if nothing can be undone.
