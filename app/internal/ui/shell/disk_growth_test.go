@@ -131,3 +131,12 @@ func TestDfCarriesItsDateOverToPlan(t *testing.T) {
 		assert.Contains(t, v.fill("today:brokers=3").text("sentence"), "full after "+want, "%s%v", df, v.Plan.Cluster)
 	}
 }
+
+func TestTheLevelOfAChangeStandsBesideTheDatesOfAGrowth(t *testing.T) {
+	t.Parallel()
+	const level = "Without further growth, the usage changes from"
+	v := sixBrokers(t).fill("today:disk.used=55 today:disk.growth=1 today:retention.ms=7d")
+	assert.NotContains(t, v.text("sentence"), level)
+	assert.Contains(t, plain(v.fill("throughput.factor=+40%").text("sentence")), level+" 55 % to 77 %")
+	assert.NotContains(t, v.fill("throughput.for=4d").text("sentence"), level, "a load that ends has its stages")
+}
