@@ -191,7 +191,7 @@ func (f *file) missingModule(block *hclsyntax.Block, source string) {
 	switch {
 	case hasSettings, hasPartitions && (isKafka || hasReplicas || namedTopics), isKafka && namedTopics && !grantsAccess:
 		f.unresolved(name, "module", name, line, hint)
-	case isKafka && (!grantsAccess || has(isKafkaKey)):
+	case isKafka && (!grantsAccess || has(isKafkaKey)), isLocalSource(source) && strings.TrimSuffix(path.Base(source), "s") == "topic":
 		f.warn(kafkaconf.Incomplete, line, "%s is not applied; %s", safe(name), hint)
 	default:
 		return

@@ -92,3 +92,18 @@ func TestASkippedModuleIsNamedBeforeTheBrokersAreEntered(t *testing.T) {
 	assert.Contains(t, p.text("sentence"), "not the brokers")
 	assert.Regexp(t, "module.*msk", p.text("notices"))
 }
+
+func TestALocalModuleOfTopicsIsNeverSkippedInSilence(t *testing.T) {
+	t.Parallel()
+	const call = "module \"audit\" {\n  source = \"./modules/topic\"\n  name = \"audit\"\n}\n"
+	topic := strings.NewReplacer("var.name", `"orders"`, "var.days", "3").Replace(topicModule)
+	for module, want := range map[string]string{"topic": answer.StatusUnknown, "network": answer.StatusOK} {
+		p := newPaster(t, startPage)
+		p.open(filesOf("main.tf", strings.Replace(call, "topic", module, 1)+topic)...)
+		p.complete()
+		assert.Equal(t, want, p.status(), module)
+	}
+	p := newPaster(t, startPage)
+	p.Paste(filesOf("main.tf", call+topic, "main.tf", strings.Replace(topicModule, "var.days", "3", 1)))
+	assert.Contains(t, p.dialog(), "choose the folder")
+}
