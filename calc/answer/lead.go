@@ -28,7 +28,7 @@ func (a *Answer) judgedBy(all *Answer, showsTopic bool) *Answer {
 	a.leadWith(all, nil)
 	a.Status, a.Summary, a.Fullest, a.Warnings, a.details = all.Status, all.Summary, all.Fullest, all.Warnings, all.details
 	if !showsTopic || a.topic != nil { // the details of a Partition have a verdict of their own
-		delete(a.formats, Text)
+		a.text = nil
 	}
 	if showsTopic {
 		all.amend(func(d *brief.Draft) { a.judged.AddFigures(d, a.baseline) })

@@ -30,7 +30,7 @@ func (j *job) exportData() view.Export {
 		return exported(invalid.JSON())
 	}
 	var text bytes.Buffer
-	err := a.Write(&text, answer.JSON)
+	err := a.WriteFile(&text, answer.JSON)
 	return exported(text.Bytes(), err)
 }
 

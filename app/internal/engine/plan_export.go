@@ -37,7 +37,7 @@ func (j *job) exportPlan() view.Export {
 		return view.Export{Curve: curve.Chart()}
 	case j.Item == view.ExportCSV || j.Item == view.ExportJSON:
 		var text bytes.Buffer
-		if err := p.Write(&text, answer.Format(j.Item)); err != nil {
+		if err := p.WriteFile(&text, answer.Format(j.Item)); err != nil {
 			panic(err) // the menu offers only the formats of the question
 		}
 		return view.Export{Text: text.String()}

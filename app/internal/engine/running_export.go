@@ -38,7 +38,7 @@ func (j *job) exportScan() (v view.ScanExport) {
 		r.Written = j.reportDay()
 		err = a.WriteReport(&text, r)
 	} else {
-		err = a.Write(&text, format)
+		err = a.WriteFile(&text, format)
 	}
 	if err != nil {
 		panic(err)
