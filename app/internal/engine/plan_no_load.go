@@ -9,18 +9,18 @@ import (
 // empty disks, so they are left out.
 func (j *job) askForLoads(v *view.Plan) {
 	change := view.ChangeOf(j.Plan)
-	if change == nil || j.Plan.Extracts == nil || v.Status == answer.StatusOK || view.HasVolume(j.Plan.Cluster) {
+	if j.Plan.Extracts == nil || v.Status == answer.StatusOK || view.HasVolume(j.Plan.Cluster) {
 		return
 	}
 	hasLoad := len(j.Plan.Cluster.Only(view.UsedKey, "cluster.produce")) > 0
 	for row := range j.Plan.Topics {
 		if view.HasVolume(j.valuesOf(row)) {
 			hasLoad = true
-		} else if change.Completion(row, "topic.produce") != "" {
+		} else if change != nil && change.Completion(row, "topic.produce") != "" {
 			v.Needed = append(v.Needed, view.TodayField(view.RowField(row, "topic.produce")))
 		}
 	}
-	if !hasLoad && v.Needed != nil && v.Status == answer.StatusUnknown {
+	if !hasLoad && (v.Needed != nil || change == nil) && v.Status == answer.StatusUnknown {
 		v.Cases, v.Course, v.Bars, v.Breakdown, v.Placements, v.UsageToday = nil, nil, nil, nil, nil, ""
 	}
 }

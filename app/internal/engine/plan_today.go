@@ -62,6 +62,7 @@ func (j *job) askForToday(fields []string) view.Plan {
 	if j.Plan.Baseline == nil {
 		_, files := j.observed(nil)
 		v.Question, v.Needed, v.Source = view.Plain("The files show the topics, but not the brokers."), fields, j.source(files)
+		v.IsOfStrimzi = files.Inventory().Strimzi.IsStrimzi()
 		var unread []string // such as a module that may have the brokers
 		for _, n := range files.Inventory().Warnings {
 			if n.Effect == kafkaconf.Incomplete {

@@ -137,6 +137,8 @@ type Plan struct {
 	Actions    []Action `json:",omitempty"` // further buttons there
 	Source     string   // names the running cluster that the plan starts from, or ""
 
+	IsOfStrimzi bool `json:",omitempty"` // the files have its resources
+
 	Placement      Words       // what the picture's sentence must add about the placement of the replicas
 	Placements     []Placement `json:",omitempty"` // the balanced one first; nil unless their figures differ
 	Assignment     *Way        `json:",omitempty"` // exports new topics with balanced replicas

@@ -118,9 +118,9 @@ func (v *View) usagePair(disk pair) pair {
 		usage.Today.Placeholder = cmp.Or(strings.Join(strings.Fields(usage.Today.Placeholder), ""), "% or size")
 	}
 	if v.plan.Extracts != nil && usage.Today.Placeholder == "" { // the files show no usage
-		usage.Today.Placeholder = unknown
+		usage.Today.Placeholder = view.NoFigure
 		if cases := v.answer.Cases; len(cases) > 0 && !v.isChanged && v.answer.Solved == nil && v.answer.Needed == nil {
-			usage.Today.Placeholder = cmp.Or(cases[0].Figure, unknown)
+			usage.Today.Placeholder = cmp.Or(cases[0].Figure, view.NoFigure)
 		}
 	}
 	if share := view.UsedShare(usage.Entry.Today, disk.Entry.Today); share != "" {
@@ -131,7 +131,9 @@ func (v *View) usagePair(disk pair) pair {
 	switch hasTopics := v.change.IsTyped() && view.TopicsOf(v.plan.Baseline) != nil; {
 	case hasTopics && usage.Entry.Today != "":
 		usage.Hint = "with the topics below"
-	case hasTopics, v.plan.Extracts != nil:
+	case v.plan.Extracts != nil: // it has no field
+		usage.Hint = "calculated from the throughputs below"
+	case hasTopics:
 		usage.Hint = "from the topics below"
 	case v.change.IsTyped() && usage.Entry.Today == "":
 		usage.Hint = "size minus available, or add topics"

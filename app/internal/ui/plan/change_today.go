@@ -15,12 +15,13 @@ const byTopic = "by topic"
 
 // followFiles takes the brokers' settings from the files of the plan. A new topic inherits them.
 func (v *View) followFiles() {
-	if v.change == nil || v.change.IsTyped() {
+	if len(v.plan.Files) == 0 && v.change == nil || v.change != nil && v.change.IsTyped() {
 		return
 	}
 	r := v.page.PlanRequest()
 	r.Plan = nil
 	if brokers := v.page.Use(view.FileDefaultsPanel, r); !brokers.Stale {
+		v.partitionsOfFiles = brokers.Data.Only("num.partitions")
 		v.defaults = store.TopicDefaults(&view.Document{Today: slices.Concat(*brokers.Data, v.plan.Today), Cluster: v.plan.Cluster})
 		v.brokersToday = store.TopicDefaults(&view.Document{Today: *brokers.Data, Cluster: v.plan.Cluster.Only(describing...)})
 	}

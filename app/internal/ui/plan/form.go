@@ -77,6 +77,9 @@ func (v *View) clusterFields() []field {
 }
 
 func (v *View) serviceFields(services []view.Choice) []field {
+	if v.answer.IsOfStrimzi { // the choice Strimzi adds its rules
+		services[0].Label = "Strimzi (limits not checked)"
+	}
 	fields := []field{v.option(link.Service, "Runs on", "").withChoices(services)}
 	if len(v.service.Plans) > 1 {
 		fields = append(fields, v.option(link.Plan, "Service plan", v.service.Plan).withChoices(v.service.Plans))

@@ -44,6 +44,8 @@ type View struct {
 
 	showsUnbalanced bool // see [view.Plan.Unbalanced]
 
+	partitionsOfFiles view.Pairs // the brokers' num.partitions
+
 	shownCase string // "" for the deciding one
 	tried     triedFix
 	table     tableState
@@ -111,7 +113,7 @@ func (v *View) follow(p *ui.Page) {
 	}
 	v.plan, v.planID, v.rowsVersion = p.Plan, p.PlanID, p.RowsVersion
 	v.outdated = true // until the next render
-	v.defaults, v.missing = store.TopicDefaults(p.Plan), nil
+	v.defaults, v.partitionsOfFiles, v.missing = store.TopicDefaults(p.Plan), nil, nil
 	v.service, v.grows = view.ServiceOf(p.Plan.Cluster), p.Plan.Grows() || view.HasDiskGrowth(p.Plan)
 	v.checkUnits(view.ClusterRow, p.Plan.Cluster.Without(p.Plan.Question))
 	v.change, v.changedRows = view.ChangeOf(p.Plan), nil

@@ -91,7 +91,9 @@ func (v *View) applied(topic view.Row, key string) string {
 }
 
 // fallback returns what an empty field of a topic stands for.
-func (v *View) fallback(key string) string { return v.fallbackIn(v.plan.Cluster, v.defaults, key) }
+func (v *View) fallback(key string) string {
+	return v.fallbackIn(link.Override(v.partitionsOfFiles, v.plan.Cluster), v.defaults, key)
+}
 
 func (v *View) fallbackIn(cluster view.Pairs, defaults func(string) string, key string) string {
 	if shared := cluster.Get(key); shared != "" {

@@ -194,3 +194,29 @@ func TestADashboardSpeaksOfItsFields(t *testing.T) {
 	p.render()
 	assert.Equal(t, "8MB/s", p.shows(view.TodayField(store.PerTopic)), "it still counts")
 }
+
+func TestAPlanOfBrokersAloneShowsTheirDefaultsAndNoLevel(t *testing.T) {
+	t.Parallel()
+	brokers, _, _ := strings.Cut(clusterOfStrimzi, "---")
+	p := newPaster(t, startPage)
+	p.open(view.File{Data: []byte(strings.Replace(brokers, "config: {", "config: {default.replication.factor: 2, num.partitions: 9, ", 1))})
+	p.render()
+	assert.Empty(t, p.text("picture")+p.text("breakdown"))
+	require.Contains(t, plain(p.text("sentence")), "3 days of retention, 9 partitions × 2 replicas")
+	for key, want := range map[string]string{"retention.ms": "3d", "partitions": "9", "replication.factor": "2"} {
+		assert.Equal(t, want, p.field(view.RowField(0, key)).attribute("placeholder"), key)
+	}
+	p.enter(view.RowField(0, store.PerTopic), "1MB/s")
+	assert.Regexp(t, `\d.%`, p.text("picture"))
+}
+
+func TestTheClusterOfAManifestNamesItsToolAndWhatIsCalculated(t *testing.T) {
+	t.Parallel()
+	for first, file := range map[string]string{"Strimzi": clusterOfStrimzi, "Self-managed": strings.NewReplacer("var.name", `"a"`, "var.days", "3").Replace(topicModule)} {
+		p := newPaster(t, startPage)
+		p.open(view.File{Data: []byte(file)})
+		p.render()
+		assert.True(t, strings.HasPrefix(p.field(link.Service).text(), first), p.field(link.Service).text())
+		assert.Regexp(t, "usage today: "+view.NoFigure+" calculated", p.text("cluster"))
+	}
+}
