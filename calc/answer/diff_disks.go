@@ -45,6 +45,29 @@ func (a *Answer) undoubted() brief.Draft {
 	return withoutGaps(d, func(g gap.Gap) bool { return !g.OfFreedSpace })
 }
 
+// otherFailures counts what fails in a comparison beside the figures of its disks, such as a limit of the service.
+func (a *Answer) otherFailures() int {
+	failures := func(d brief.Draft) int {
+		_, entries := d.Apart()
+		return len(slices.DeleteFunc(entries, func(e brief.Entry) bool { return e.Status != brief.Fails && !e.FailsBesideDate }))
+	}
+	all, _ := a.ranked()
+	return failures(all) - failures(a.undoubted())
+}
+
+// besideForecast returns the failures of the disks that the draft with only their forecast lacks.
+func besideForecast(disks, forecast *brief.Brief) []string {
+	leading := standing(forecast, brief.Tight)
+	findings := slices.DeleteFunc(standing(disks, brief.Tight), func(text string) bool { return slices.Contains(leading, text) })
+	_, entries := disks.Apart()
+	for _, e := range entries {
+		if e.FailsBesideDate {
+			findings = append(findings, disks.Words().Sentences(e.Says))
+		}
+	}
+	return findings
+}
+
 // withoutGaps returns a draft without some of its gaps.
 func withoutGaps(d brief.Draft, remove func(gap.Gap) bool) brief.Draft {
 	d.Gaps = slices.DeleteFunc(slices.Clone(d.Gaps), remove)

@@ -94,8 +94,13 @@ func TestGuardsTheBoundHoldsInEverySpelling(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(testsize.Pick(1, 4)) {
 		r := rand.New(rand.NewPCG(seed, 223))
-		for status, used := range map[string]int{answer.StatusUnknown: 62 + r.IntN(10), answer.StatusOK: 20 + r.IntN(20)} {
-			today := strings.Fields(fmt.Sprintf("brokers=6 disk=2TB replicas=3 disk.used=%d%% today=steady-state", used))
+		high, low := 62+r.IntN(10), 20+r.IntN(20)
+		for used, status := range map[string]string{
+			fmt.Sprintf("%d%% today=steady-state", high): answer.StatusUnknown,
+			fmt.Sprintf("%d%% today=steady-state", low):  answer.StatusOK,
+			fmt.Sprintf("%d%%", low):                     answer.StatusUnknown, // it may still grow
+		} {
+			today := strings.Fields("brokers=6 disk=2TB replicas=3 disk.used=" + used)
 			const added = "fraud:throughput=333GB/day fraud:partitions=24 fraud:retention=3d" // 25 % of each disk
 			topics := tree(t, "topics.csv", "topic,partitions,replicas,throughput,retention\nfraud,24,3,333GB/day,3d\n")
 			configs := brokerConfigs(t, 7, 3)
@@ -244,6 +249,37 @@ func TestGuardsTodaysGrowthStopsOnlyAPullRequestThatAddsToTheDisks(t *testing.T)
 		longer := ask(5, 2, growth)
 		assert.Equal(t, answer.StatusFails, longer.Brief.Status, "%s %s", today, growth)
 		assert.NotContains(t, longer.Brief.Cause, "adds no data")
+	}
+}
+
+func TestGuardsTodaysGrowthHidesNoFailureThatAPullRequestCauses(t *testing.T) {
+	t.Parallel()
+	side := func(instance string) []string {
+		dir := tree(t, "topics.csv", "topic,partitions,replicas,throughput,retention\norders,24,3,100MB/s,4h\n", "main.tf", `resource "aws_msk_cluster" "this" {
+  cluster_name           = "events"
+  number_of_broker_nodes = 3
+  broker_node_group_info {
+    instance_type  = "kafka.m5.`+instance+`"
+    client_subnets = ["a", "b", "c"]
+    storage_info {
+      ebs_storage_info { volume_size = 4000 }
+    }
+  }
+}`)
+		return []string{filepath.Join(dir, "main.tf"), filepath.Join(dir, "topics.csv")}
+	}
+	for _, c := range []struct {
+		before, after, status string
+		isThrottled           bool
+	}{
+		{"4xlarge", "large", answer.StatusFails, true},
+		{"large", "large", answer.StatusOK, true},
+		{"4xlarge", "4xlarge", answer.StatusOK, false},
+	} {
+		b := judge(t, slices.Concat([]string{"compare", "disk.growth=50GB/day"}, side(c.after), []string{"--before"}, side(c.before))...).Brief
+		said := fmt.Sprint(b.Headline, b.Cause, b.Findings)
+		assert.Equal(t, c.status, b.Status, "%v: %s", c, said)
+		assert.Equal(t, c.isThrottled, strings.Contains(said, "Throttled"), "%v: %s", c, said)
 	}
 }
 
