@@ -105,7 +105,7 @@ func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
 	}
 	pairs = j.settingsFor(pairs...)
 	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
-	action.MayCost = fix.Caution != "" || j.Options.Get(link.Service) != ""                                // a service's fix may need a new topic, or leave a threshold reached
+	action.MayCost = fix.Caution != "" || fix.TradesSpace || j.Options.Get(link.Service) != ""             // a service's fix may need a new topic, or leave a threshold reached
 	if j.Options.Get(link.MoreTopics) == "" && link.MainTopicName(j.Settings) == link.MainTopicName(nil) { // the only topic has no name of its own
 		action.Label = strings.TrimPrefix(action.Label, link.MainTopicName(nil)+":")
 	}

@@ -78,7 +78,7 @@ func (v *View) clusterFields() []field {
 
 func (v *View) serviceFields(services []view.Choice) []field {
 	if v.answer.IsOfStrimzi { // the choice Strimzi adds its rules
-		services[0].Label = "Strimzi (limits not checked)"
+		services[0].Label = "Strimzi (limits ignored)"
 	}
 	fields := []field{v.option(link.Service, "Runs on", "").withChoices(services)}
 	if len(v.service.Plans) > 1 {

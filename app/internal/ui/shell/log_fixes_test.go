@@ -99,7 +99,7 @@ func TestAFixNamesItsGainAndLeavesTheSentenceToToday(t *testing.T) {
 	t.Parallel()
 	v := visit(t, "v=1&produce=1KiB/s&retention.ms=1d&segment.index.bytes=1KiB")
 	assert.NotContains(t, v.text(view.PartWhy), "Today")
-	assert.Regexp(t, `1\d segments per partition, not 24\d`, plain(v.fixes()[0].attribute("title")))
+	assert.Regexp(t, `1\d segments per partition, not 24\d`, plain(v.fixes()[0].text()))
 	v.use(v.fixes()[0], "")
 	assert.Regexp(t, "^Today:", v.text(view.PartWhy))
 }
