@@ -192,7 +192,7 @@ func topicField(p *ui.Page) ui.Node {
 	f := p.Field("topic.name")
 	return ui.El("div.export-topic", ui.El("label", ui.Attrs{"for", topicID}, f.Label),
 		ui.El("input.text.mono", ui.Attrs{
-			"id", topicID, "type", "text", "name", f.Key, "data-text", "[" + p.Text(f.Key) + "]", "placeholder", "TOPIC_NAME", "spellcheck", "false",
+			"id", topicID, "type", "text", "name", f.Key, "data-text", "[" + p.Text(f.Key) + "]", "placeholder", "not set", "spellcheck", "false",
 			"autocomplete", "off", "autocapitalize", "off", "aria-invalid", ui.If(f.Problem != "", "true"), "aria-describedby", topicID + "-err",
 		}),
 		ui.El("p.err#"+topicID+"-err", f.Problem))
