@@ -220,3 +220,46 @@ func TestTheClusterOfAManifestNamesItsToolAndWhatIsCalculated(t *testing.T) {
 		assert.Regexp(t, "usage today: "+view.NoFigure+" calculated", p.text("cluster"))
 	}
 }
+
+func TestAMeasurementReplacesWhatWasTypedUnderToday(t *testing.T) {
+	t.Parallel()
+	const rates = `{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[0,"4e6"],[90000,"4e6"]]}]}}`
+	const sizes = `{"version":1,"brokers":[{"broker":0,"logDirs":[{"logDir":"/data","error":null,"partitions":[{"partition":"orders-0","size":5000000000,"offsetLag":0,"isFuture":false}]}]}]}`
+	for name, text := range map[string]string{"rates": rates, "sizes": sizes} {
+		p := newPaster(t, startPage)
+		p.open(view.File{Data: []byte(clusterOfStrimzi)})
+		p.complete()
+		p.Enter(view.RowField(1, "retention.ms"), "4d")
+		p.Paste([]view.File{{Data: []byte(text)}})
+		p.choose("paste-add")
+		require.False(t, p.paste.IsOpen(), p.dialog())
+		if name == "rates" {
+			p.reload()
+			assert.Equal(t, "4MB/s", view.ChangeOf(p.Plan).Entry(0, store.PerTopic).Today)
+		}
+		change := view.ChangeOf(p.Plan)
+		assert.False(t, change.HasOwnRate(0), name)
+		assert.Equal(t, "300kB/s", change.Entry(1, store.PerTopic).Today, name)
+		assert.Equal(t, "4d", change.Entry(1, "retention.ms").Try, name)
+	}
+}
+
+func TestTheDatesOfManifestsSayThatTheyCountFromEmptyDisks(t *testing.T) {
+	t.Parallel()
+	p := newPaster(t, startPage)
+	p.open(view.File{Data: []byte(clusterOfStrimzi)})
+	p.complete()
+	for rate, hasDate := range map[string]bool{"1MB/s": false, "3MB/s": true, "9MB/s": true} {
+		p.Enter(p.today(0, store.PerTopic), rate)
+		p.render()
+		assert.Equal(t, hasDate, strings.Contains(p.text("sentence"), "from empty disks"), p.text("sentence"))
+	}
+}
+
+func TestAPastedManifestWithAnInvalidValueCanBeCorrected(t *testing.T) {
+	t.Parallel()
+	p := newPaster(t, startPage)
+	p.Paste([]view.File{{Data: []byte(strings.Replace(clusterOfStrimzi, "604800000", "7 dayz", 1))}})
+	require.True(t, p.choose("paste-correct"), p.dialog())
+	assert.Regexp(t, `(?s)paste-wrong.*7 dayz`, p.dialog())
+}
