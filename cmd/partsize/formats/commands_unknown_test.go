@@ -105,7 +105,7 @@ func TestAComposeFileAsksForItsTopicScript(t *testing.T) {
 		job("apache/kafka", "{type: bind, source: ./init.sh, target: /run.sh}", "/run.sh"):           "./init.sh",
 		job("my/kafka-tools", "./create-topics.sh:/a.sh", "/a.sh"):                                   "./create-topics.sh",
 		"    volumes: [./topics.sh:/docker-entrypoint-initdb.d/topics.sh]\n":                         "./topics.sh",
-		"    volumes: [./update_run.sh:/tmp/update_run.sh]\n    command: bash /tmp/update_run.sh\n":  "",
+		"    volumes: [./update_run.sh:/opt/update_run.sh]\n    command: bash /opt/update_run.sh\n":  "",
 		job("postgres", "./init.sh:/init.sh", "/init.sh"):                                            "",
 		job("localstack/localstack", "./sns-topics.sh:/etc/init/sns-topics.sh", "start"):             "",
 		job("apache/kafka", "data:/opt/kafka", "/opt/kafka/bin/kafka-console-consumer.sh --topic a"): "",
