@@ -32,7 +32,7 @@ func draftOf(t *testing.T, settings []string) (brief.Draft, core.Input) {
 	s := scenario.Load(scenario.Input{Input: in})
 	topic := s.Topic(nil)
 	require.False(t, topic.Failed(), "%v", topic.Problems)
-	return fit.OfTopic(s, topic, new(core.Run(topic.Scenario))).Draft(), topic.Input
+	return fit.OfTopic(s, topic, new(core.Run(topic.Scenario))).Draft(fit.TopicAdvice{}), topic.Input
 }
 
 // drawSettings draws a topic without a throughput. kind selects the row of the table that it is likely to reach.
