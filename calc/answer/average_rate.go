@@ -20,7 +20,7 @@ func addAverageRate(d *brief.Draft, j *job, all *cluster.Description) {
 		return !peak.Zero() && !in.IsSet(notation.PeakIncluded.Key) && peak.Records() == t.Produce.Records() &&
 			t.Produce.Above(peak.Scaled(int64(length), int64(units.Day)))
 	}
-	if j.in.Given("topic.peak") != nil && j.in.Given(notation.PeakIncluded.Key) == nil && slices.ContainsFunc(all.Topics, mayBeAverage) {
+	if j.scenario.in.Given("topic.peak") != nil && j.scenario.in.Given(notation.PeakIncluded.Key) == nil && slices.ContainsFunc(all.Topics, mayBeAverage) {
 		step := brief.Step{Type: arguments([]core.Pair{notation.PeakIncluded}), For: "if the throughput is the daily average"}
 		d.Add(brief.Entry{Rank: brief.Note, Next: []brief.Step{step}})
 	}

@@ -13,16 +13,16 @@ import (
 func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
 	a.addServiceConditions(d, s)
 	solvesRetention := a.solvesFor(sizing.Retention)
-	if len(s.Files) > 0 && (s.Inventory.HasBroker || o.Selected < 0) {
+	if len(s.Input.Files) > 0 && (s.Input.Inventory.HasBroker || o.Selected < 0) {
 		return
 	}
 	var topic cluster.Topic
 	partitions, replication := true, true
 	switch {
-	case o.Selected >= 0 || len(o.Topics) == 1:
-		topic = o.Topics[max(o.Selected, 0)]
+	case o.Selected >= 0 || len(o.Description.Topics) == 1:
+		topic = o.Description.Topics[max(o.Selected, 0)]
 		partitions, replication = cluster.Specified(&topic)
-	case len(o.Topics) == 0 && a.solution != nil && len(a.solution.Topics) == 1:
+	case len(o.Description.Topics) == 0 && a.solution != nil && len(a.solution.Topics) == 1:
 		// For "--for retention.bytes disk=2TB", the solver adds a topic with the common settings, and lists its counts itself.
 	default:
 		return

@@ -34,7 +34,7 @@ func TestAUsedSpaceShowsNoReservation(t *testing.T) {
 	for _, instance := range []string{"storage=2TB", "brokers=3 disk=2TB"} {
 		settings := instance + " disk.used=70%"
 		check := checkAt(t, "ibm", settings)
-		assert.Empty(t, check.Instance.Topics, settings)
+		assert.Empty(t, check.Instance.Request.Topics, settings)
 		assert.Equal(t, provider.Unknown, decidingVerdict(check).Effect, settings)
 		tooFew := checkAt(t, "ibm", settings+" retention.bytes=50GiB partitions=12").Brief()
 		assert.Equal(t, "unknown", tooFew.Status, settings)

@@ -65,14 +65,14 @@ func (c Change) Export(ctx context.Context, format export.Format) (Exported, err
 
 // onlyCreates reports whether the change adds topics, and selects none that exists.
 func (c Change) onlyCreates() bool {
-	added := c.After.in.AddedTopics()
-	return added != nil && (c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Selected))
+	added := c.After.in.Input.AddedTopics()
+	return added != nil && (c.After.selectsDiskUsage() || c.Before != nil && slices.Contains(added, c.After.in.Input.Selected))
 }
 
 // exportNewTopics writes what creates the topics of the change.
 func (c Change) exportNewTopics(ctx context.Context, format export.Format) (Exported, error) {
 	o, err := ExportTopics(ctx, c.After, nil, format)
-	if name := c.After.in.Selected; name != "" {
+	if name := c.After.in.Input.Selected; name != "" {
 		c.nameOtherTopics(&o, name, format)
 	}
 	return o, err
@@ -102,7 +102,7 @@ func (c Change) fromPlannedToday(ctx context.Context) (_ Change, isNew bool) {
 	changed, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
 	if err != nil { // the export reports it, or is for all topics
 		return c, false
-	} else if slices.Contains(planned.AddedTopics(), changed.topic.Name) {
+	} else if slices.Contains(planned.Input.AddedTopics(), changed.topic.Name) {
 		return c, true
 	}
 	c.Before = (&Scenario{in: today, progress: c.After.progress}).edited(func(in *scenario.Input) { in.Selected = changed.topic.Name })
@@ -142,9 +142,9 @@ func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange
 func (c Change) addedSettings() link.Pairs {
 	var before []core.Pair
 	if c.Before != nil {
-		before = c.Before.in.Settings
+		before = c.Before.in.Input.Settings
 	}
-	return c.added("", before, c.After.in.Settings)
+	return c.added("", before, c.After.in.Input.Settings)
 }
 
 // ofOtherTopics returns the keys of the changed configs and counts that name another topic than the exported one.
@@ -156,7 +156,7 @@ func (c Change) ofOtherTopics(topic string) (keys []string) {
 	for _, p := range changed {
 		name, key, isNamed := names.CutTopic(p.Key)
 		row, _, known := core.SettingOf(key)
-		isOfNewTopic := slices.Contains(c.After.in.AddedTopics(), name)
+		isOfNewTopic := slices.Contains(c.After.in.Input.AddedTopics(), name)
 		isChange := isNamed && known && (!row.Own || isOfNewTopic || c.changesCount(name, row.Key, p.Value))
 		if isChange && name != topic && name != core.MetadataTopicName && c.After.link == nil {
 			keys = append(keys, p.Key)
@@ -183,7 +183,7 @@ func (c Change) applied(topic string, changed []core.Pair) *Scenario {
 	}
 	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(key string) bool { // a new topic never runs without its configs
 		name := names.TopicOf(key)
-		return slices.Contains(c.After.in.AddedTopics(), name)
+		return slices.Contains(c.After.in.Input.AddedTopics(), name)
 	})
 	for _, p := range c.addedSettings() {
 		if row, synonym, _ := core.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
@@ -198,8 +198,8 @@ func (c Change) applied(topic string, changed []core.Pair) *Scenario {
 // unnamedInternal returns an error if settings would alter one of Kafka's own topics only because the files have no other.
 func (c Change) unnamedInternal(t *TopicChange) error {
 	in := c.After.in
-	isNamed := c.After.link != nil || in.Selected != "" || len(in.Files) == 0 || link.Pairs(in.Settings).Get("topic.name") != ""
-	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Settings, cluster.AltersTopic) {
+	isNamed := c.After.link != nil || in.Input.Selected != "" || len(in.Input.Files) == 0 || link.Pairs(in.Input.Settings).Get("topic.name") != ""
+	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Input.Settings, cluster.AltersTopic) {
 		return nil
 	}
 	return refusal(fmt.Sprintf("the only topic in the files is %s, which is one of Kafka's own", t.Name), fmt.Sprintf("to alter it, add --topic %s", t.Name))

@@ -27,8 +27,8 @@ type datedCut struct {
 }
 
 func (s *Scenario) datedCut(r brief.Restore) *datedCut {
-	isDate := func(key string) bool { return !calendar.Parse(link.Pairs(s.in.Schedule()).Get(key)).IsZero() }
-	c := datedCut{Restore: r, Calendar: s.in.Calendar(), startsOnDate: isDate(cluster.InKey), endsOnDate: isDate(cluster.RestoreKey)}
+	isDate := func(key string) bool { return !calendar.Parse(link.Pairs(s.in.Input.Schedule()).Get(key)).IsZero() }
+	c := datedCut{Restore: r, Calendar: s.in.Input.Calendar(), startsOnDate: isDate(cluster.InKey), endsOnDate: isDate(cluster.RestoreKey)}
 	_, c.scanned = s.Scanned()
 	return &c
 }

@@ -53,7 +53,7 @@ func (c Change) showDefaults(t *TopicChange) {
 func (c Change) cutByDefaults(defaults []core.Pair) (topics []string, err error) {
 	today := cmp.Or(c.Before, c.After).in
 	d, typed := today.Described(scenario.Plan{OneTopic: true}), c.typedDefaults()
-	if today.Selected == "" || len(d.Topics) < 2 {
+	if today.Input.Selected == "" || len(d.Topics) < 2 {
 		return nil, nil
 	}
 	var unasked []string
@@ -65,7 +65,7 @@ func (c Change) cutByDefaults(defaults []core.Pair) (topics []string, err error)
 			if mayLose {
 				topics = append(topics, t.Name)
 			}
-			if loses && t.Name != today.Selected && !slices.Contains(typed, row.Key) && c.After.link == nil {
+			if loses && t.Name != today.Input.Selected && !slices.Contains(typed, row.Key) && c.After.link == nil {
 				unasked = append(unasked, t.Name)
 			}
 		}
@@ -84,7 +84,7 @@ func lossByDefault(s *scenario.Scenario, d *cluster.Description, t *cluster.Topi
 		return false, false
 	}
 	_, overrides := d.TopicInput(t).Given(config.Key)
-	if overrides && !mayBeInherited(s.Inventory, t.Name, config.Key) {
+	if overrides && !mayBeInherited(s.Input.Inventory, t.Name, config.Key) {
 		return false, false
 	}
 	current := cluster.CurrentInput(d, t)

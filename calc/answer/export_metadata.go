@@ -22,12 +22,12 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	inv := c.After.Inventory()
 	if c.Before != nil {
 		old = c.Before.in.MetadataSettings()
-		oldSettings = c.Before.in.Settings
+		oldSettings = c.Before.in.Input.Settings
 		inv = c.Before.Inventory()
 	}
 	now := c.After.in.MetadataSettings()
 	changes := c.added(core.MetadataTopicName+":", old, now)
-	property := c.added("", oldSettings, c.After.in.Settings).Get(effect.MetadataRetention)
+	property := c.added("", oldSettings, c.After.in.Input.Settings).Get(effect.MetadataRetention)
 	if property != "" && now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property)
 	}

@@ -134,7 +134,7 @@ func (r *resolvedPlan) warnOfBrokers(e *Exported) {
 func (r *resolvedPlan) minimums() (all []advice.Minimum) {
 	var stated []core.Pair
 	if r.today != nil {
-		stated = r.today.Settings
+		stated = r.today.Input.Settings
 	}
 	waiting := r.order.topicsThat(exportPart.follows)
 	for _, name := range slices.Sorted(maps.Keys(r.guide.FewestReplicas)) {

@@ -96,7 +96,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err == nil {
 		err = collidingNames(topics)
 	}
-	if name := s.in.Selected; err == nil && name != "" && s.link == nil {
+	if name := s.in.Input.Selected; err == nil && name != "" && s.link == nil {
 		topics = slices.DeleteFunc(topics, func(t scenario.StatedTopic) bool { return t.Name != name })
 		if len(topics) == 0 {
 			err = scenario.InputError("--topic", "--topic %s: the files do not contain this topic", name)
@@ -105,14 +105,14 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err != nil {
 		return Exported{}, s.invalid(ctx, err, warnings)
 	}
-	p := planExport{resolvedPlan: r, format: format, current: func(string) effect.Config { return nil }}
+	p := planExport{resolved: r, format: format, current: func(string) effect.Config { return nil }}
 	p.losses.limits, p.shared = r.sizeLimits(ctx), topicsByResource(s.Inventory())
 	if r.today != nil {
 		p.current = r.baseline().CurrentConfigs()
 	}
 	r.read = map[string]*inventory.Topic{}
 	for i, t := range s.Inventory().Topics {
-		p.read[t.Name] = &s.Inventory().Topics[i]
+		p.resolved.read[t.Name] = &s.Inventory().Topics[i]
 	}
 	r.order = newExportOrder(r.guide != nil && r.guide.Down != nil)
 	if !r.describesToday {
@@ -120,8 +120,8 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	} else if err := p.readBaseline(ctx); err != nil {
 		return Exported{}, err
 	}
-	if lone := p.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
-		p.answered[topics[0].Name] = lone
+	if lone := p.resolved.answered[""]; lone != nil && len(topics) == 1 { // the check of a service does not name it
+		p.resolved.answered[topics[0].Name] = lone
 	}
 	if asked := p.askForPartitions(topics); asked.Incomplete {
 		return asked, nil
@@ -139,7 +139,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return p.Exported, nil
 	}
 	p.addMetadata()
-	if format == KafkaTopics && s.in.Selected == "" && (s.in.AddedTopics() != nil || s.in.Document != nil) {
+	if format == KafkaTopics && s.in.Input.Selected == "" && (s.in.Input.AddedTopics() != nil || s.in.Input.Document != nil) {
 		p.addUndescribed()
 	}
 	for _, t := range topics {
@@ -206,9 +206,9 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 		}
 	}
 	if i := a.Instance; i != nil {
-		for n, t := range i.Topics {
-			count(t.Name, i.Input(n).Get("partitions"), i.Input(n).Get("replication.factor"))
-			if i.Service == nil && t.Replicas == 0 { // each service has its own default
+		for n, t := range i.Request.Topics {
+			count(t.Name, i.Request.Input(n).Get("partitions"), i.Request.Input(n).Get("replication.factor"))
+			if i.Request.Service == nil && t.Replicas == 0 { // each service has its own default
 				all[t.Name] = all[t.Name].Only("partitions")
 			}
 		}
@@ -239,7 +239,7 @@ func solvedConfigs(a *Answer) (settings []core.Pair) {
 // planExport is the export of a plan in progress.
 type planExport struct {
 	Exported
-	*resolvedPlan
+	resolved   *resolvedPlan
 	format     export.Format
 	typedToday map[string]scenario.TypedToday
 	compared   comparedTopics
@@ -260,12 +260,12 @@ type planExport struct {
 // broker would lead the whole topic, and more partitions need more space than the answer has. The other topics wait too, because
 // a tool may delete a topic that its file lacks.
 func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Exported) {
-	if d := p.source.in.Document; d == nil || d.Cluster.Get("spread") == "none" || p.format == export.Properties {
+	if d := p.resolved.source.in.Input.Document; d == nil || d.Cluster.Get("spread") == "none" || p.format == export.Properties {
 		return asked
 	}
 	var names []string
 	for _, t := range topics {
-		counts := p.answered[t.Name]
+		counts := p.resolved.answered[t.Name]
 		replicas := cmp.Or(counts.Get("replication.factor"), "1")
 		_, exists := p.typedToday[t.Name]
 		exists = exists || p.compared.before[t.Name].Name != ""
@@ -283,13 +283,13 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 
 // addMetadata adds the settings of __remote_log_metadata, which the brokers create.
 func (p *planExport) addMetadata() {
-	t := Change{After: p.source}.ofMetadata(p.format)
-	if p.describesToday {
-		t = p.change.ofMetadata(p.format)
+	t := Change{After: p.resolved.source}.ofMetadata(p.format)
+	if p.resolved.describesToday {
+		t = p.resolved.change.ofMetadata(p.format)
 	}
 	switch {
 	case t == nil:
-	case p.format != KafkaTopics || p.describesToday || p.source.in.Today(t.Name).Complete:
+	case p.format != KafkaTopics || p.resolved.describesToday || p.resolved.source.in.Today(t.Name).Complete:
 		p.alterExisting(t)
 	default:
 		p.unread = append(p.unread, t.Name)
@@ -301,7 +301,7 @@ func (p *planExport) addMetadata() {
 
 // addUndescribed adds the change of the topics that only disk.used stands for, with a placeholder for the name.
 func (p *planExport) addUndescribed() {
-	before, after := p.source.in.UndescribedConfigs()
+	before, after := p.resolved.source.in.UndescribedConfigs()
 	change := &TopicChange{Name: advice.PlaceholderTopic}
 	for _, key := range slices.Sorted(maps.Keys(after)) {
 		if slices.Contains(countKeys, key) {
@@ -322,9 +322,9 @@ func (p *planExport) addUndescribed() {
 }
 
 func (p *planExport) add(t scenario.StatedTopic) {
-	answered := p.answered[t.Name]
+	answered := p.resolved.answered[t.Name]
 	own := slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
-	if was, exists := p.compared.before[t.Name]; exists || p.describesToday && cluster.IsCreatedByKafka(t.Name) {
+	if was, exists := p.compared.before[t.Name]; exists || p.resolved.describesToday && cluster.IsCreatedByKafka(t.Name) {
 		p.addCompared(was, t, own)
 		return
 	}
@@ -347,7 +347,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
 	}
 	isAssumed := t.Origin("replication.factor") == scenario.Assumed
-	replicas := p.source.in.ServiceReplicas()
+	replicas := p.resolved.source.in.ServiceReplicas()
 	if isAssumed && replicas != "" {
 		counts = counts.With("replication.factor", replicas)
 	} else if isAssumed {
@@ -355,7 +355,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	}
 	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s core.Pair) bool {
 		row, _, _ := core.SettingOf(s.Key)
-		isOfToday := p.describesToday && row.Broker && !p.compared.named[s.Key]
+		isOfToday := p.resolved.describesToday && row.Broker && !p.compared.named[s.Key]
 		return isOfToday || t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
 	})
 	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s core.Pair) bool { return p.inherits(t.Name, s) })
@@ -377,10 +377,10 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 // inherits reports whether a new topic has a config only from the brokers in the files. Some broker defaults, such as
 // min.insync.replicas, have the name of the topic config.
 func (p *planExport) inherits(topic string, s core.Pair) bool {
-	_, isDeclared := cmp.Or(p.read[topic], &inventory.Topic{}).Setting(s.Key)
-	isTyped := names.HasKey(p.source.in.Settings, s.Key, names.WithTopic(topic, s.Key))
+	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Key)
+	isTyped := names.HasKey(p.resolved.source.in.Input.Settings, s.Key, names.WithTopic(topic, s.Key))
 	isDefault := func(b inventory.Setting) bool { return core.Pair{Key: b.Key, Value: b.Value} == s }
-	return !isDeclared && !isTyped && slices.ContainsFunc(p.source.Inventory().Broker, isDefault)
+	return !isDeclared && !isTyped && slices.ContainsFunc(p.resolved.source.Inventory().Broker, isDefault)
 }
 
 // addExisting adds the difference between a running topic and its settings in the plan.
@@ -391,7 +391,7 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	var ofBrokers []string
 	for _, s := range t.Shared {
 		row, synonym, _ := core.SettingOf(s.Key)
-		isTyped := slices.Contains(p.source.in.Settings, s) && s.Key != effect.MetadataRetention
+		isTyped := slices.Contains(p.resolved.source.in.Input.Settings, s) && s.Key != effect.MetadataRetention
 		if t.Runs && isTyped && !row.Own && (row.Broker || synonym != nil) {
 			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
 		}
@@ -429,7 +429,7 @@ func (p *planExport) noteLoss(t *TopicChange, read func(core.Input) effect.Confi
 
 // addFiles gives the change of a topic what the files say about it.
 func (p *planExport) addFiles(t *TopicChange) {
-	t.Read, t.files, t.shared = cmp.Or(t.Read, p.read[t.Name]), p.source.Inventory(), p.shared
+	t.Read, t.files, t.shared = cmp.Or(t.Read, p.resolved.read[t.Name]), p.resolved.source.Inventory(), p.shared
 	t.isForBrokers = p.format == export.Properties
 }
 
@@ -443,7 +443,7 @@ func (p *planExport) alterExisting(t *TopicChange) {
 }
 
 func (p *planExport) alter(t *TopicChange) {
-	if !p.leavesToService(p.source, t) {
+	if !p.leavesToService(p.resolved.source, t) {
 		p.write(t)
 		p.addUndo(t, p.format)
 	}
@@ -453,8 +453,8 @@ func (p *planExport) write(t *TopicChange) {
 	exists := !slices.Contains(p.created, t.Name)
 	p.addFiles(t)
 	if exists {
-		t.onlyChanged = t.onlyChanged || p.source.in.Document != nil && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
-		p.order.postponeMinInSync(t, p.today != nil)
+		t.onlyChanged = t.onlyChanged || p.resolved.source.in.Input.Document != nil && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
+		p.resolved.order.postponeMinInSync(t, p.resolved.today != nil)
 		p.stated.add(t)
 		p.losses.add(t)
 	}
@@ -465,9 +465,9 @@ func (p *planExport) write(t *TopicChange) {
 		p.refused = append(p.refused, t.Name)
 	}
 	if exists {
-		p.order.add(&whole, o.Text)
+		p.resolved.order.add(&whole, o.Text)
 	} else {
-		p.order.parts = append(p.order.parts, exportPart{text: o.Text})
+		p.resolved.order.parts = append(p.resolved.order.parts, exportPart{text: o.Text})
 	}
 	// Names such as a.b and a-b have the same label. The first keeps it, because Terraform replaces a topic whose label changes.
 	start := `resource "kafka_topic" "` + quote.TerraformLabel(t.Name) //text:no
@@ -475,23 +475,23 @@ func (p *planExport) write(t *TopicChange) {
 		o.Text = strings.Replace(o.Text, start, fmt.Sprintf("%s_%08x", start, crc32.ChecksumIEEE([]byte(t.Name))), 1)
 	}
 	p.join(o, p.format)
-	p.warn(p.source.tieringWarning(t))
+	p.warn(p.resolved.source.tieringWarning(t))
 }
 
 // textOf writes the change of a topic. With a planned placement, that has the replicas and the brokers of added partitions.
 func (p *planExport) textOf(t *TopicChange) (o export.Output) {
-	isPlaced := p.guide != nil && p.needs.Planned && p.format == KafkaTopics
+	isPlaced := p.resolved.guide != nil && p.resolved.needs.Planned && p.format == KafkaTopics
 	if isPlaced {
-		p.extends = p.extends || countIn(t.After, "partitions") > countIn(t.Before, "partitions")
+		p.resolved.extends = p.resolved.extends || countIn(t.After, "partitions") > countIn(t.Before, "partitions")
 		copySetting(&t.Before, t.After, "replication.factor")
 	}
-	if p.change != nil && p.change.Write != nil {
-		o = p.change.Write(t)
+	if p.resolved.change != nil && p.resolved.change.Write != nil {
+		o = p.resolved.change.Write(t)
 	} else {
 		o = t.Diff(t.Before).Write(p.format)
 	}
-	if isPlaced && p.guide.Extended[t.Name] != nil {
-		brokers := p.guide.Extended[t.Name]
+	if isPlaced && p.resolved.guide.Extended[t.Name] != nil {
+		brokers := p.resolved.guide.Extended[t.Name]
 		o.Text = strings.Replace(o.Text, advice.ExportPartitions(t.Name, int64(len(brokers))), advice.ExportPartitionsOn(t.Name, brokers), 1)
 	}
 	return o
@@ -516,12 +516,12 @@ func (p *planExport) create(t *TopicChange) {
 	name, _ := t.After.Given("topic.name")
 	name = cmp.Or(name, t.Name)
 	command := advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
-	if p.guide != nil && p.guide.Created[t.Name] != nil {
-		command = advice.ExportCreateOn(name, p.guide.Created[t.Name], configs)
+	if p.resolved.guide != nil && p.resolved.guide.Created[t.Name] != nil {
+		command = advice.ExportCreateOn(name, p.resolved.guide.Created[t.Name], configs)
 	}
 	p.Text += command
-	p.order.parts = append(p.order.parts, exportPart{text: command})
-	p.warn(p.source.tieringWarning(t))
+	p.resolved.order.parts = append(p.resolved.order.parts, exportPart{text: command})
+	p.warn(p.resolved.source.tieringWarning(t))
 	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
 		p.leaveToBrokers(pairs)
 	}
@@ -553,7 +553,7 @@ func (p *planExport) review() {
 	about(p.defaultRetention, "No retention time is set for %s. Check that the brokers' default is the one that the plan assumes.")
 	about(p.unread, "Not changed, because the config was not read: %s. Add the output of kafka-configs.sh --describe --all.")
 	assigned, scheduled := p.onlyDescribed()
-	if d := p.source.in.Document; scheduled || d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
+	if d := p.resolved.source.in.Input.Document; scheduled || d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
 		first = append(first, "The plan's scheduled changes are not included.")
 	}
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
@@ -562,43 +562,43 @@ func (p *planExport) review() {
 		first = append(first, "The plan has only the disk usage of the existing topics, so repeat the kafka-configs.sh command for each of them. "+
 			"Never shorten an internal or a repartition topic.")
 		p.Incomplete = true
-	} else if p.source.in.ChangesUndescribed() {
+	} else if p.resolved.source.in.ChangesUndescribed() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}
 	p.warn(p.stated.warning())
-	said := p.losses.state(p.source, p.altered, nil)
+	said := p.losses.state(p.resolved.source, p.altered, nil)
 	losses := said.take(&p.Exported)
 	p.existing = slices.DeleteFunc(p.existing, func(name string) bool { return slices.Contains(p.refused, name) })
-	p.Warnings = slices.Concat(losses, nonEmpty(p.orderWarning()), first, p.Warnings)
-	isExpected := p.describesToday && p.losing == nil && said.threshold == "" // a change is meant to alter topics
+	p.Warnings = slices.Concat(losses, nonEmpty(p.resolved.orderWarning()), first, p.Warnings)
+	isExpected := p.resolved.describesToday && p.losing == nil && said.threshold == "" // a change is meant to alter topics
 	if len(p.existing) > 0 && p.Text != "" && p.format != export.Properties && !isExpected {
-		p.Text = p.heading(nonEmpty(said.records, said.threshold, p.orderWarning(), p.brokersWarning(), p.movesFirst())) + p.Text
+		p.Text = p.heading(nonEmpty(said.records, said.threshold, p.resolved.orderWarning(), p.resolved.brokersWarning(), p.resolved.movesFirst())) + p.Text
 	}
 }
 
 // onlyDescribed returns what a cluster description has and no export does: the new topics whose brokers it lists, and whether its
 // steps change a topic.
 func (p *planExport) onlyDescribed() (assigned []string, scheduled bool) {
-	in := p.source.in
-	if !slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) }) {
+	in := p.resolved.source.in
+	if !slices.ContainsFunc(in.Input.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) }) {
 		return nil, false
 	}
 	c, err := in.Cluster()
 	if err != nil {
 		return nil, false
 	}
-	for _, step := range c.Changes {
+	for _, step := range c.Description.Changes {
 		switch step.Do.(type) {
 		case cluster.Set, cluster.Create, cluster.AddPartitions:
 			scheduled = true
 		}
 	}
-	if p.guide != nil || p.format == export.Properties {
+	if p.resolved.guide != nil || p.format == export.Properties {
 		return nil, scheduled
 	}
-	for i := range c.Topics {
-		if t := &c.Topics[i]; t.Assignment != nil && len(c.Brokers) > t.Replication && slices.Contains(p.created, t.Name) {
+	for i := range c.Description.Topics {
+		if t := &c.Description.Topics[i]; t.Assignment != nil && len(c.Description.Brokers) > t.Replication && slices.Contains(p.created, t.Name) {
 			assigned = append(assigned, t.Name)
 		}
 	}

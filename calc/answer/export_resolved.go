@@ -72,7 +72,7 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 	if r.today != nil {
 		s.in = s.in.SparingTopics(r.today)
 	}
-	if s.in.DiskUsed() != "" && s.in.BeforeChange() != nil {
+	if s.in.Input.DiskUsed() != "" && s.in.BeforeChange() != nil {
 		s = s.asToday()
 	}
 	if q := s.Question(); a == nil && q != nil {
@@ -114,7 +114,7 @@ func (r *resolvedPlan) baseline() *scenario.Scenario {
 // solveBrokers returns the answer of [Size] for a scenario with a disk size and no broker count, or nil if it has none.
 func (s *Scenario) solveBrokers(ctx context.Context) *Answer {
 	c, err := s.in.Cluster()
-	if err != nil || s.link != nil || !c.BrokersAssumed() || len(s.in.Inventory.Sizes) > 0 || cluster.BrokersOf(c.Description).Disk() == 0 {
+	if err != nil || s.link != nil || !c.Description.BrokersAssumed() || len(s.in.Input.Inventory.Sizes) > 0 || cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil
 	}
 	a, err := Ask(ctx, s, Size{For: sizing.Brokers, AnswerOnly: true})
@@ -164,7 +164,7 @@ func (r *resolvedPlan) solved() *Scenario {
 			}
 		}
 	}
-	if d := s.in.Document; d != nil { // an omitted count would otherwise follow the real brokers
+	if d := s.in.Input.Document; d != nil { // an omitted count would otherwise follow the real brokers
 		for _, row := range d.Topics {
 			if count := r.answered[row.Label()].Get("partitions"); count != "" && len(row.Today) == 0 {
 				settings = append(settings, core.Pair{Key: row.Label() + ":partitions", Value: count})
@@ -176,10 +176,10 @@ func (r *resolvedPlan) solved() *Scenario {
 
 // forSelected returns the scenario in which topic settings without a name apply only to the selected topic, in any question.
 func (s *Scenario) forSelected() *Scenario {
-	if s.in.Selected == "" || s.link != nil || len(s.in.Inventory.Topics) == 1 {
+	if s.in.Input.Selected == "" || s.link != nil || len(s.in.Input.Inventory.Topics) == 1 {
 		return s
 	}
-	return s.forTopic(s.in.Selected)
+	return s.forTopic(s.in.Input.Selected)
 }
 
 // fullDisk returns a warning if a disk of the scenario fills up. today is the cluster that it changes, or nil. fills is as in
@@ -245,7 +245,7 @@ func (a *Answer) startsEmpty() bool {
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
 func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
 	q := Cluster{Seeds: seeds, AnswerOnly: true}
-	if today != nil && s.in.Document == nil && s.link == nil {
+	if today != nil && s.in.Input.Document == nil && s.link == nil {
 		before := &Scenario{in: today, progress: s.progress}
 		if a, err := compareClusters(ctx, before.forSelected().asToday(), s.asToday(), q); err == nil {
 			return a, nil

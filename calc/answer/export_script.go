@@ -135,11 +135,11 @@ func (r *resolvedPlan) checkUnread(e *Exported) {
 // skippedUnread says what a script does to the topics that only disk.used stands for. It is "" unless it changes one of their limits.
 func (r *resolvedPlan) skippedUnread() string {
 	in := r.source.in
-	if in.DiskUsed() == "" || r.today == nil {
+	if in.Input.DiskUsed() == "" || r.today == nil {
 		return ""
 	}
 	for _, p := range r.order.parts {
-		isListed := slices.Contains(in.Topics, p.topic) && !in.IsDiskUsage(p.topic)
+		isListed := slices.Contains(in.Input.Topics, p.topic) && !in.Input.IsDiskUsage(p.topic)
 		if p.change == nil || p.change.Read != nil || p.change.today.Complete || isListed {
 			continue
 		}

@@ -21,18 +21,18 @@ import (
 // isWhole reports whether the commands for a change need more than one topic, or the simulated placement.
 func (c Change) isWhole(ctx context.Context) bool {
 	today := c.today()
-	if today == nil || c.FromDefaults || len(today.Files) != len(c.After.in.Files) { // an added file may be a new version of the topics
+	if today == nil || c.FromDefaults || len(today.Input.Files) != len(c.After.in.Input.Files) { // an added file may be a new version of the topics
 		return false
 	}
 	if c.After.MovesReplicas() {
 		return true
 	}
-	if c.After.in.Selected != "" || !c.changesMoreThanMetadata() && c.ofMetadata(export.KafkaConfigs) != nil {
+	if c.After.in.Input.Selected != "" || !c.changesMoreThanMetadata() && c.ofMetadata(export.KafkaConfigs) != nil {
 		return false
 	}
 	_, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
 	invalid, _ := errors.AsType[*Invalid](err)
-	return invalid != nil && invalid.NeedsTopic || c.After.in.AddedTopics() != nil
+	return invalid != nil && invalid.NeedsTopic || c.After.in.Input.AddedTopics() != nil
 }
 
 // today returns the cluster before the change, or nil if only files or a link stand for it. A plan may have both sides.
@@ -57,7 +57,7 @@ func (c Change) resolve(ctx context.Context, moves bool) (*resolvedPlan, error) 
 	if err := r.resolve(ctx, s, nil); err != nil {
 		return nil, err
 	}
-	places := r.needs.Planned && (moves || r.needs.Needed || s.in.AddedTopics() != nil)
+	places := r.needs.Planned && (moves || r.needs.Needed || s.in.Input.AddedTopics() != nil)
 	if places {
 		if err := r.place(ctx, r.answer); err != nil {
 			return nil, err
@@ -86,7 +86,7 @@ func (c Change) exportWhole(ctx context.Context) (Exported, error) {
 		return Exported{}, err
 	}
 	e, err := r.export(ctx, KafkaTopics)
-	if name := c.After.in.Selected; name != "" {
+	if name := c.After.in.Input.Selected; name != "" {
 		c.nameOtherTopics(&e, name, export.KafkaConfigs)
 	}
 	return e, err
@@ -102,17 +102,17 @@ type comparedTopics struct {
 
 // readBaseline notes the topics of today. The error is an [*Invalid].
 func (p *planExport) readBaseline(ctx context.Context) error {
-	topics, warnings, err := p.baseline().StatedTopics()
+	topics, warnings, err := p.resolved.baseline().StatedTopics()
 	if err != nil {
-		return p.source.invalid(ctx, err, warnings)
+		return p.resolved.source.invalid(ctx, err, warnings)
 	}
 	c := comparedTopics{before: map[string]scenario.StatedTopic{}, named: map[string]bool{}}
 	for _, t := range topics {
-		if p.guide == nil || p.guide.Created[t.Name] == nil { // the running cluster shows that a topic of a table is still missing
+		if p.resolved.guide == nil || p.resolved.guide.Created[t.Name] == nil { // the running cluster shows that a topic of a table is still missing
 			c.before[t.Name] = t
 		}
 	}
-	for _, s := range p.source.in.SettingsSince(p.today) {
+	for _, s := range p.resolved.source.in.SettingsSince(p.resolved.today) {
 		c.named[scenario.KafkaKey(s.Key)] = true
 	}
 	p.compared = c
@@ -138,7 +138,7 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	}
 	before := slices.Concat(t.Today.Brokers, was.Shared, t.Today.Overrides, had)
 	change := &TopicChange{
-		Name: t.Name, Read: p.read[t.Name], Typed: slices.Concat(had, changed), today: p.change.todayOf(t.Name, p.today.Settings),
+		Name: t.Name, Read: p.resolved.read[t.Name], Typed: slices.Concat(had, changed), today: p.resolved.change.todayOf(t.Name, p.resolved.today.Input.Settings),
 		Before: link.Input(before), After: link.Input(slices.Concat(before, changed)),
 	}
 	if t.Today.Complete && t.Today.Overrides.Get("remote.storage.enable") == "" {
@@ -171,7 +171,7 @@ func (p *planExport) unnamedLoss() error {
 			topics++
 		}
 	}
-	if c.unnamed == nil || topics < 2 || p.source.in.Selected != "" {
+	if c.unnamed == nil || topics < 2 || p.resolved.source.in.Input.Selected != "" {
 		return nil
 	}
 	const mostNames = 20

@@ -91,17 +91,17 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 	if stopped(err) {
 		return err
 	}
-	e := &Invalid{Warnings: warnings, json: asJSON, growthReadings: j.in.GrowthReadings()}
+	e := &Invalid{Warnings: warnings, json: asJSON, growthReadings: j.scenario.in.GrowthReadings()}
 	for i, p := range cluster.ProblemsOf(err) {
-		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.in.FieldOf(p)}
+		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.scenario.in.FieldOf(p)}
 		if p.File == scenario.FormFile {
 			one.Text = p.Text
 		}
-		if j.in.FieldOfLink != nil && link.IsOption(strings.TrimRight(one.Field, ".0123456789")) && !scenario.IsStorageKey(one.Field) {
+		if j.scenario.in.Input.FieldOfLink != nil && link.IsOption(strings.TrimRight(one.Field, ".0123456789")) && !scenario.IsStorageKey(one.Field) {
 			one.Text = fmt.Sprintf("%s: %s", one.Field, one.Text) // the text names the plan's key, which the link does not have
 		}
-		if i < len(j.in.Problems) { // the caller's own come first
-			one.Hint = j.in.Problems[i].Hint
+		if i < len(j.scenario.in.Input.Problems) { // the caller's own come first
+			one.Hint = j.scenario.in.Input.Problems[i].Hint
 		} else if p.ResemblesNoKey {
 			one.Hint = listsSettings
 		}

@@ -11,10 +11,10 @@ import (
 // invalid input.
 func (s *Scenario) NewTopics() (names []string) {
 	topics, _, _ := s.in.StatedTopics()
-	isDescribed := slices.ContainsFunc(s.in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+	isDescribed := slices.ContainsFunc(s.in.Input.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
 	for _, t := range topics {
-		isListed := slices.Contains(s.in.Topics, t.Name) || slices.ContainsFunc(s.in.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == t.Name })
-		if (isListed || isDescribed || s.in.Document != nil) && !t.Runs && !cluster.IsCreatedByKafka(t.Name) {
+		isListed := slices.Contains(s.in.Input.Topics, t.Name) || slices.ContainsFunc(s.in.Input.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == t.Name })
+		if (isListed || isDescribed || s.in.Input.Document != nil) && !t.Runs && !cluster.IsCreatedByKafka(t.Name) {
 			names = append(names, t.Name)
 		}
 	}

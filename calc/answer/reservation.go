@@ -29,7 +29,7 @@ type ReservedTopic struct {
 // Reservation returns what the service of a [Service] question reserves by retention size, or nil if it does not, or if that
 // is unlimited. It simulates, under the context of [Ask].
 func (a *Answer) Reservation() *Reservation {
-	if a.Instance == nil || a.Instance.Service == nil {
+	if a.Instance == nil || a.Instance.Request.Service == nil {
 		return nil
 	}
 	request := a.Instance.Request

@@ -12,7 +12,7 @@ func (a *Answer) addSchedule(d *brief.Draft, in *scenario.Scenario) {
 	case a.disks != nil:
 		fit.AddSchedule(d, a.disks.Description(), a.disks.Result())
 	case a.judged != nil:
-		fit.AddSchedule(d, a.judged.Described(scenario.Plan{OneTopic: true}), nil)
+		fit.AddSchedule(d, a.judged.Disks.Scenario.Described(scenario.Plan{OneTopic: true}), nil)
 	default:
 		fit.AddSchedule(d, in.Described(scenario.Plan{}), nil)
 	}

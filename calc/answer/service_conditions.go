@@ -16,7 +16,7 @@ import (
 func (a *Answer) addServiceConditions(d *brief.Draft, s *scenario.Scenario) {
 	offer := s.Offer()
 	if a.Instance != nil { // a check may be for another service than the scenario's
-		offer = a.Instance.Service
+		offer = a.Instance.Request.Service
 	}
 	if offer == nil || !offer.Cleans {
 		return
@@ -32,7 +32,7 @@ func (a *Answer) addServiceConditions(d *brief.Draft, s *scenario.Scenario) {
 
 // addEdition names an edition that is assumed only because of a retention time. It lowers the usage to a third.
 func addEdition(d *brief.Draft, s *scenario.Scenario, r provider.Request) {
-	isShared := slices.Contains(s.Assumed, scenario.SharedEdition)
+	isShared := slices.Contains(s.Input.Assumed, scenario.SharedEdition)
 	if isShared && fitsStandardEdition(r) { // only the baseline needs it, which the comparison says
 		return
 	}

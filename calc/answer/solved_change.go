@@ -13,9 +13,9 @@ import (
 // needsToday reports whether a question replaces the disks or the settings with which disk.growth was observed. It is then a change of them.
 func (q Size) needsToday(s *Scenario) bool {
 	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.WithOpenDisk(string(q.For)).Given(string(q.For)) != nil
-	_, declaresDisks := s.in.Inventory.SmallestVolume()
-	replaces = replaces || q.For == solver.Brokers && s.in.Inventory.BrokerCount() > 0 || q.For == solver.Disk && declaresDisks
-	return replaces && s.in.Goals.Growth > 0 && !s.in.IsCompared() && s.in.Document == nil && s.link == nil
+	_, declaresDisks := s.in.Input.Inventory.SmallestVolume()
+	replaces = replaces || q.For == solver.Brokers && s.in.Input.Inventory.BrokerCount() > 0 || q.For == solver.Disk && declaresDisks
+	return replaces && s.in.Goals.Growth > 0 && !s.in.Input.IsCompared() && s.in.Input.Document == nil && s.link == nil
 }
 
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.
@@ -30,7 +30,7 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	if q.For == solver.Throughput {
 		changed = &Scenario{in: changed.in.WithOpenThroughput(today.in, q.Topic), progress: changed.progress}
 	}
-	if added := changed.in.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
+	if added := changed.in.Input.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
 		q.Topic = added[0]
 	}
 	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic), progress: changed.progress}
@@ -40,8 +40,8 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
 func (c change) shortest(q Size, a *Answer, solved []core.Pair) []core.Pair {
 	factor := a.factor
-	hasOwnRates := c.after.in.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
-	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Document != nil {
+	hasOwnRates := c.after.in.Input.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
+	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Input.Document != nil {
 		return solved
 	}
 	return []core.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}

@@ -30,7 +30,7 @@ func addSmallTopics(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions, 
 	for _, t := range cluster.UnknownRatesOf(o.Description).Small {
 		grown := intmath.Add(most, outcome.Times(cluster.SizeOf(t).Bytes+1, margin))
 		switch {
-		case o.Selected >= 0 && t.Name == o.Topics[o.Selected].Name:
+		case o.Selected >= 0 && t.Name == o.Description.Topics[o.Selected].Name:
 			return
 		case !isGrowing && cluster.LogOf(o.Description, t).Compact && grown < disk.Size/20:
 			negligible = append(negligible, t.Name)
@@ -71,7 +71,7 @@ func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
 
 // withoutSteadyUsage removes the assumption that disk.used has stopped growing, if disk.growth says otherwise.
 func withoutSteadyUsage(assumed []core.Assumption, s *scenario.Scenario) []core.Assumption {
-	if s.DiskUsed() == "" || s.Goals.Growth == 0 {
+	if s.Input.DiskUsed() == "" || s.Goals.Growth == 0 {
 		return assumed
 	}
 	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return a.Key == scenario.TodayKey })
@@ -98,7 +98,7 @@ func addYoungLog(d *brief.Draft, o scenario.Omissions, disk LogDir, asks bool) {
 		unit = units.Hour
 	}
 	g := gap.Gap{Missing: "the age of the oldest record", Next: gap.Set("", "oldest.record=AGE"), About: gap.Usage}
-	if len(o.Topics) > 1 && worst.Topic != cluster.DefaultTopic { // without the name, the age would be that of the others too
+	if len(o.Description.Topics) > 1 && worst.Topic != cluster.DefaultTopic { // without the name, the age would be that of the others too
 		g.Next = gap.Set(worst.Topic, "oldest.record=AGE")
 	}
 	risk := explain.FillsIfYoung{Topic: cluster.TopicList([]string{worst.Topic}), Younger: (age + unit - 1) / unit * unit}

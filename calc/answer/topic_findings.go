@@ -42,8 +42,8 @@ func (s *Scenario) CrowdedDisk(ctx context.Context, service *provider.Service) *
 // crowdedDiskOf returns [fit.Topic.Crowded] for the selected topic. No first screen needs it, because the service's verdict leads there.
 func (j *job) crowdedDiskOf(t *scenario.Topic) func() *provider.Disk {
 	return sync.OnceValue(func() *provider.Disk {
-		s := j.Scenario
-		if s.in.KafkaDefaults {
+		s := j.scenario
+		if s.in.Input.KafkaDefaults {
 			return nil
 		}
 		if s.in.Offer() != nil && s.in.HasTopic(t.Name) {

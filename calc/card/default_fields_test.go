@@ -71,7 +71,7 @@ func TestAServiceIsNoChange(t *testing.T) {
 	t.Parallel()
 	for _, service := range provider.Services() {
 		const dashboard = "brokers=3 disk=1TB disk.used=60% disk.growth=5GB/day"
-		if answer.Load(answer.InputOf()).Instance(service).Limits().Scope != provider.BrokerStorage || service.AlwaysTiered {
+		if answer.Load(answer.InputOf()).Instance(service).Request.Limits().Scope != provider.BrokerStorage || service.AlwaysTiered {
 			continue
 		}
 		state := linkOfCommand(t, service.ID, dashboard, answer.Cluster{}).With(fields.Option, "disk,disk.used,disk.growth")

@@ -25,7 +25,7 @@ func (b *builder) drawReservation(checked *answer.Answer) bool {
 	if b.lacksOnlyStorage() {
 		b.Status, b.Note = chart.NoStatus, nil
 		b.requests = []string{"to check whether the reservation fits, add storage=SIZE"}
-		b.say("%s reserves *%s* for %s.", instance.Service.Name, reserved.Share(diskview.Reserved), topicsText(len(r.Topics)))
+		b.say("%s reserves *%s* for %s.", instance.Request.Service.Name, reserved.Share(diskview.Reserved), topicsText(len(r.Topics)))
 	}
 	if r.Storage == 0 && len(r.Topics) == 1 {
 		b.formula = &formulaview.Formula{

@@ -43,8 +43,8 @@ func (b *builder) service() error {
 	s, disk := checked.Instance, checked.Instance.Disk
 	b.top(checked)
 
-	s.Topics = slices.Concat(s.Topics[s.Selected:], s.Topics[:s.Selected]) // the charts show the first topic
-	if withDefaults, err := core.NewScenario(s.Input(0)); err == nil {     // otherwise a verdict explains why not
+	s.Request.Topics = slices.Concat(s.Request.Topics[s.Selected:], s.Request.Topics[:s.Selected]) // the charts show the first topic
+	if withDefaults, err := core.NewScenario(s.Request.Input(0)); err == nil {                     // otherwise a verdict explains why not
 		scenario = withDefaults
 	}
 	a := new(core.RunWith(scenario, func(units.Millis) bool { return b.alive() }))
@@ -56,10 +56,10 @@ func (b *builder) service() error {
 	for _, p := range b.restoring {
 		b.shownOptions = b.shownOptions.Without(p.Key)
 	}
-	if len(s.Topics)-1 == len(link.FurtherTopics(b.options)) {
+	if len(s.Request.Topics)-1 == len(link.FurtherTopics(b.options)) {
 		b.describeTopics()
 	} else {
-		b.otherTopics(len(s.Topics) - 1)
+		b.otherTopics(len(s.Request.Topics) - 1)
 	}
 	b.assumed = checked.Assumed
 	for _, p := range s.Defaults {
@@ -98,7 +98,7 @@ func (b *builder) showBars() {
 
 // drawChecked draws the disks that the headline of a check is about, and reports whether it has any. An instance has them only as a curve.
 func (b *builder) drawChecked(checked *answer.Answer) bool {
-	switch scope := checked.Instance.Limits().Scope; {
+	switch scope := checked.Instance.Request.Limits().Scope; {
 	case scope == provider.BrokerStorage:
 		b.drawPlan(checked)
 	case scope == provider.InstanceStorage && (checked.Status == answer.Fails || !isFromRules(b.answer, checked)): // a curve has the threshold, but no cleanup

@@ -17,7 +17,7 @@ import (
 
 // colderLogs surveys the partitions that have less throughput than the hottest.
 type colderLogs struct {
-	*Scenario
+	scenario   *Scenario
 	forerunner *sim.Forerunner // nil if each is simulated in full
 	coldest    fraction
 }
@@ -30,7 +30,7 @@ func (s *Scenario) colderLogs(classes []class, hottest sim.Usage, alive func() b
 	)
 	ranked := slices.Clone(classes)
 	stable.Sort(ranked, func(a, b class) int { return cmp.Compare(a.scale.num, b.scale.num) })
-	logs := colderLogs{Scenario: s, coldest: ranked[0].scale}
+	logs := colderLogs{scenario: s, coldest: ranked[0].scale}
 	var all int64 // the throughput of the classes, if that of the hottest is growthOne
 	for _, c := range classes {
 		all += intmath.MulDiv(growthOne, c.scale.num, c.scale.den)
@@ -66,18 +66,18 @@ func (s *Scenario) onlyGrows() bool {
 // timeToReach returns when the coldest partition has the first throughput of another one. That is rounded up to the period of the traffic.
 func (l colderLogs) timeToReach(scale fraction) units.Millis {
 	period := units.Day
-	if uneven(l.work.weekly) {
+	if uneven(l.scenario.work.weekly) {
 		period = 7 * units.Day
 	}
 	from, to := intmath.MulDiv(growthOne, l.coldest.num, l.coldest.den), intmath.MulDiv(growthOne, scale.num, scale.den)
 	return period * units.Millis(sort.Search(int(century/int64(period)), func(periods int) bool {
-		return usage.Growth(l.work.growth).After(from, units.Millis(periods)*period) >= to
+		return usage.Growth(l.scenario.work.growth).After(from, units.Millis(periods)*period) >= to
 	}))
 }
 
 // survey simulates the sizes of a partition. spent and alive are as in [sim.SurveyWhile].
 func (l colderLogs) survey(scale fraction, spent *sim.Timeline, alive func() bool) (t *sim.Timeline) {
-	plan := usage.Outlined(l.scaled(scale).Plan())
+	plan := usage.Outlined(l.scenario.scaled(scale).Plan())
 	if l.forerunner == nil {
 		t, _ = sim.SurveyWhile(plan, spent, 0, nil, alive)
 	} else {

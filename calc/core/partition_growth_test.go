@@ -30,7 +30,7 @@ func TestAColderPartitionHasTheSizesOfItsFullSimulation(t *testing.T) {
 		settings += one("", "", "segment.ms=1h", "segment.bytes=512MiB", "min.compaction.lag.ms=2h")
 		s := scenario(t, strings.FieldsFunc(settings, func(r rune) bool { return r == ' ' || r == '=' })...)
 		_, classes := s.classes()
-		fast, full := s.colderLogs(classes, sim.Survey(s.Plan(), nil).AtPeak(), nil), colderLogs{Scenario: &s}
+		fast, full := s.colderLogs(classes, sim.Survey(s.Plan(), nil).AtPeak(), nil), colderLogs{scenario: &s}
 		for _, c := range []class{classes[1], classes[2+random.IntN(len(classes)-3)], classes[len(classes)-1]} {
 			got, want := fast.survey(c.scale, nil, nil), full.survey(c.scale, nil, nil)
 			if got.Counts().Rolls < want.Counts().Rolls {

@@ -38,13 +38,13 @@ func (r *reader) readIBMTopic(text string) error {
 		switch {
 		case line == "" || line == "OK":
 		case at == "":
-			d.skip(number)
+			d.reader.skip(number)
 		case !names && isIBMColumns(line):
 			names = true
 		case at == ibmConfig:
 			key, value, _ := strings.Cut(strings.ReplaceAll(line, "\t", " "), " ")
 			if !isSettingName(key) {
-				d.skip(number)
+				d.reader.skip(number)
 				continue
 			}
 			d.topicSetting(given{key: key, value: strings.TrimSpace(value), line: number})
@@ -78,14 +78,14 @@ func ibmHeading(line string) string {
 // ibmRow reads the row of a topic: name, whether it is internal, partitions, replicas.
 func (d *describeReader) ibmRow(fields []string, number int) {
 	if len(fields) < 4 {
-		d.skip(number)
+		d.reader.skip(number)
 		return
 	}
-	topic := &d.result.Read.Topics[d.topic]
+	topic := &d.reader.result.Read.Topics[d.topic]
 	for i, into := range []**int64{&topic.Partitions, &topic.Replication} {
 		n, err := strconv.ParseInt(fields[len(fields)-2+i], 10, 32)
 		if err != nil || n < 1 {
-			d.warn(Incomplete, number, "invalid %s %s", [...]string{"partition count", "replication factor"}[i], quoted(fields[len(fields)-2+i]))
+			d.reader.warn(Incomplete, number, "invalid %s %s", [...]string{"partition count", "replication factor"}[i], quoted(fields[len(fields)-2+i]))
 			continue
 		}
 		*into = &n
@@ -98,24 +98,24 @@ func (d *describeReader) ibmReplicas(line string, number int) {
 	list, _, ok := strings.Cut(rest, "]")
 	fields := strings.Fields(before)
 	if !ok || len(fields) == 0 {
-		d.skip(number)
+		d.reader.skip(number)
 		return
 	}
 	var ids []int32
 	for text := range strings.FieldsSeq(list) {
 		id, err := strconv.ParseInt(text, 10, 32)
 		if err != nil || id < 0 || len(ids) == maxReplicas {
-			d.warn(Incomplete, number, "invalid replica list %s", quoted(list))
+			d.reader.warn(Incomplete, number, "invalid replica list %s", quoted(list))
 			return
 		}
 		ids = append(ids, int32(id))
 	}
 	partition, err := strconv.ParseInt(fields[0], 10, 32)
 	if err != nil || partition < 0 {
-		d.warn(Incomplete, number, "invalid partition number %s", quoted(fields[0]))
+		d.reader.warn(Incomplete, number, "invalid partition number %s", quoted(fields[0]))
 		return
 	}
-	topic := &d.result.Read.Topics[d.topic]
+	topic := &d.reader.result.Read.Topics[d.topic]
 	if topic.Replicas == nil {
 		topic.Replicas = map[int32][]int32{}
 	}

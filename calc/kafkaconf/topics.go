@@ -70,12 +70,12 @@ func (d *describeReader) topicRecord(fields map[string]string, line string, numb
 	}{{"PartitionCount", &t.Partitions}, {"ReplicationFactor", &t.Replication}} {
 		text, given := fields[f.label]
 		if !given {
-			d.warn(Incomplete, number, "topic %s: %s is missing; the line may be truncated", clipped(t.Name), f.label)
+			d.reader.warn(Incomplete, number, "topic %s: %s is missing; the line may be truncated", clipped(t.Name), f.label)
 			continue
 		}
 		n, err := strconv.ParseInt(text, 10, 32)
 		if err != nil || n < 0 {
-			d.warn(Incomplete, number, "topic %s: invalid %s %s", clipped(t.Name), f.label, quoted(text))
+			d.reader.warn(Incomplete, number, "topic %s: invalid %s %s", clipped(t.Name), f.label, quoted(text))
 			continue
 		}
 		*f.into = &n
@@ -92,13 +92,13 @@ func (d *describeReader) topicRecord(fields map[string]string, line string, numb
 
 // warnOfReplacedTopic warns that a topic is listed again, and of each setting in which the two entries differ.
 func (d *describeReader) warnOfReplacedTopic(old Topic, t *Topic, line, oldLine int) {
-	d.warn(Harmless, line, "duplicate topic %s: this entry replaces line %d", clipped(t.Name), oldLine)
+	d.reader.warn(Harmless, line, "duplicate topic %s: this entry replaces line %d", clipped(t.Name), oldLine)
 	was, now := old.values(), t.values()
 	both := maps.Clone(was)
 	maps.Copy(both, now)
 	for _, key := range slices.Sorted(maps.Keys(both)) {
 		if n := override(line, t.Name, key, now[key], was[key]); n.Effect != Harmless {
-			d.notice(n, "topic %s: %s differs from line %d", clipped(t.Name), key, oldLine)
+			d.reader.notice(n, "topic %s: %s differs from line %d", clipped(t.Name), key, oldLine)
 		}
 	}
 }
@@ -118,16 +118,16 @@ func (t *Topic) values() map[string]string {
 }
 
 func (d *describeReader) checkPartitionCounts() {
-	for _, t := range d.result.Read.Topics {
+	for _, t := range d.reader.result.Read.Topics {
 		switch listed := len(t.Replicas); {
 		case listed == 0:
 		case t.Partitions == nil && d.headerLines[t.Name] == 0:
-			d.warn(Incomplete, int(t.Line), "topic %s: the line with PartitionCount and Configs is missing, so its settings are unknown", clipped(t.Name))
+			d.reader.warn(Incomplete, int(t.Line), "topic %s: the line with PartitionCount and Configs is missing, so its settings are unknown", clipped(t.Name))
 		case t.Partitions != nil && int64(listed) < *t.Partitions:
-			d.warn(Incomplete, d.headerLines[t.Name], "topic %s: PartitionCount is %d, but the file lists %s; all are simulated, but not with their real placement",
+			d.reader.warn(Incomplete, d.headerLines[t.Name], "topic %s: PartitionCount is %d, but the file lists %s; all are simulated, but not with their real placement",
 				clipped(t.Name), *t.Partitions, textfmt.Count(listed, "partition", "partitions"))
 		case t.Partitions != nil && int64(listed) != *t.Partitions:
-			d.warn(Incomplete, d.headerLines[t.Name], "topic %s: PartitionCount is %d, but the file lists %s", clipped(t.Name), *t.Partitions, textfmt.Count(listed, "partition", "partitions"))
+			d.reader.warn(Incomplete, d.headerLines[t.Name], "topic %s: PartitionCount is %d, but the file lists %s", clipped(t.Name), *t.Partitions, textfmt.Count(listed, "partition", "partitions"))
 		}
 	}
 }
@@ -138,20 +138,20 @@ const maxReplicas = 1000
 func (d *describeReader) partitionLine(t *Topic, fields map[string]string, number int) {
 	partition, err := strconv.ParseInt(fields["Partition"], 10, 32)
 	if err != nil || partition < 0 {
-		d.warn(Incomplete, number, "topic %s: invalid partition number %s", clipped(t.Name), quoted(fields["Partition"]))
+		d.reader.warn(Incomplete, number, "topic %s: invalid partition number %s", clipped(t.Name), quoted(fields["Partition"]))
 		return
 	}
 	var ids []int32
 	for text := range strings.SplitSeq(fields["Replicas"], ",") {
 		id, err := strconv.ParseInt(strings.TrimSpace(text), 10, 32)
 		if err != nil || id < 0 || len(ids) == maxReplicas {
-			d.warn(Incomplete, number, "topic %s: invalid replica list %s of partition %d", clipped(t.Name), quoted(fields["Replicas"]), partition)
+			d.reader.warn(Incomplete, number, "topic %s: invalid replica list %s of partition %d", clipped(t.Name), quoted(fields["Replicas"]), partition)
 			return
 		}
 		ids = append(ids, int32(id))
 	}
 	if _, again := t.Replicas[int32(partition)]; again {
-		d.warn(Harmless, number, "topic %s: duplicate partition %d; the last entry is used", clipped(t.Name), partition)
+		d.reader.warn(Harmless, number, "topic %s: duplicate partition %d; the last entry is used", clipped(t.Name), partition)
 	}
 	if t.Replicas == nil {
 		t.Replicas = map[int32][]int32{}

@@ -30,7 +30,7 @@ func (d *describeReader) unwrap(text string, use func(line string, number int)) 
 		current = wrappedLine{text: current.text[:0]}
 	}
 	number := 0
-	for line := range d.lines(text) {
+	for line := range d.reader.lines(text) {
 		number++
 		trimmed := strings.TrimSpace(line)
 		if trimmed == "" || trimmed[0] == '#' {
@@ -56,7 +56,7 @@ func (d *describeReader) unwrap(text string, use func(line string, number int)) 
 	}
 	flush()
 	if guessed.count > 0 {
-		d.warn(Incomplete, int(guessed.lines[0]), "wrapped lines were joined to the line above (lines: %s); check the values, or use the unwrapped output", guessed)
+		d.reader.warn(Incomplete, int(guessed.lines[0]), "wrapped lines were joined to the line above (lines: %s); check the values, or use the unwrapped output", guessed)
 	}
 }
 
@@ -107,7 +107,7 @@ func (d *describeReader) listContinuation(tail, line, trimmed string) (separator
 	last = strings.TrimPrefix(last, "Configs:")
 	lastKey, lastValue, assigned := strings.Cut(last, "=")
 	complete := last == "delete" || last == "compact"
-	if f := d.known(lastKey).topic; assigned && lastValue != "" {
+	if f := d.reader.known(lastKey).topic; assigned && lastValue != "" {
 		complete = true
 		if f != nil {
 			_, problem := parseValue(f.typ, f.words, lastValue)
@@ -115,9 +115,9 @@ func (d *describeReader) listContinuation(tail, line, trimmed string) (separator
 		}
 	}
 	switch {
-	case (complete || last == "") && d.known(key).broker != nil && d.known(key).topic == nil:
+	case (complete || last == "") && d.reader.known(key).broker != nil && d.reader.known(key).topic == nil:
 		return "", false // server.properties follows
-	case complete && d.known(key).topic != nil:
+	case complete && d.reader.known(key).topic != nil:
 		return ",", true
 	case last == "":
 		return "", key != "" || strings.HasSuffix(tail, ",")

@@ -121,10 +121,10 @@ func markdownFiles(paths []string) (files []string, errs []error) {
 
 // document is a Markdown file that is being checked or updated.
 type document struct {
-	*terminal
-	name  string
-	flags cardFlags
-	check bool
+	terminal *terminal
+	name     string
+	flags    cardFlags
+	check    bool
 
 	lines    []string // nil if the file has no blocks
 	blocks   []markdownBlock
@@ -177,7 +177,7 @@ func (d *document) at(line int, err error) (errs []error) {
 }
 
 func (d *document) load() {
-	data, err := d.readFile(d.name, maxMarkdownSize)
+	data, err := d.terminal.readFile(d.name, maxMarkdownSize)
 	if err != nil {
 		d.errs = append(d.errs, err)
 		return
@@ -212,7 +212,7 @@ func (d *document) update() {
 			continue
 		}
 		for _, warning := range p.warnings {
-			d.report("warning: %s:%d: %s", d.name, b.line+1, warning)
+			d.terminal.report("warning: %s:%d: %s", d.name, b.line+1, warning)
 		}
 		rewrite, failures := false, len(d.errs)
 		staleText := b.differenceFrom(p.markdown)
@@ -274,12 +274,12 @@ func (d *document) updatePicture(b *markdownBlock, file svgFile, staleText strin
 			what = name + " is out of date"
 		}
 		d.stale = true
-		_, err = fmt.Fprintln(d.out, core.Printable(fmt.Sprintf("%s:%d: %s", d.name, b.line+1, what)))
+		_, err = fmt.Fprintln(d.terminal.out, core.Printable(fmt.Sprintf("%s:%d: %s", d.name, b.line+1, what)))
 	default:
 		if err = writeAtomically(name, file.content); err != nil {
 			err = fmt.Errorf("%s cannot be written: %v", name, plainError(err))
 		} else {
-			_, err = fmt.Fprintln(d.out, core.Printable(fmt.Sprintf("%s:%d: updated %s", d.name, b.line+1, name)))
+			_, err = fmt.Fprintln(d.terminal.out, core.Printable(fmt.Sprintf("%s:%d: updated %s", d.name, b.line+1, name)))
 		}
 	}
 	if err != nil {

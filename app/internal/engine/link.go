@@ -25,7 +25,7 @@ func (j *job) answerOf(plan *view.Document) *answer.Answer {
 		return nil
 	}
 	if p, _ := j.askPlan(); p != nil {
-		return p.Answer
+		return p.answer
 	}
 	return nil
 }

@@ -20,9 +20,9 @@ func (j *job) pastedVolumes() *view.PastedVolumes {
 	if invalid != nil {
 		return nil
 	}
-	scan := &scanned{ScanResult: a.Detail.(*answer.ScanResult)}
+	scan := &scanned{result: a.Detail.(*answer.ScanResult)}
 	hosts := map[string][]answer.ScanLogDir{}
-	for _, d := range scan.LogDirs {
+	for _, d := range scan.result.LogDirs {
 		if d.Capacity != nil && *d.Capacity > 0 && d.VolumeUsed != nil {
 			hosts[hostOf(d)] = append(hosts[hostOf(d)], d)
 		}

@@ -60,7 +60,7 @@ func (j *job) rateUnits(p *planned) answer.Units {
 			return answer.DecimalUnits()
 		}
 	}
-	return p.Units()
+	return p.answer.Units()
 }
 
 // matchRatesToToday states each simulated throughput in today's units, and per day if today's is, so that the two can be compared.
@@ -109,7 +109,7 @@ func (j *job) addMeasured(v *view.Plan, p *planned) {
 		return
 	}
 	fullest := 0.0
-	for _, bar := range p.Brief().Bars {
+	for _, bar := range p.answer.Brief().Bars {
 		if share := float64(bar.Used) / float64(bar.Size); bar.Size > 0 && share > fullest {
 			v.UsageToday, fullest = answer.Percent(bar.Used, bar.Size), share
 		}
@@ -134,7 +134,7 @@ func (j *job) solvedFields(p *planned) view.Pairs {
 
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.
 func (j *job) addConditions(v *view.Plan, p *planned) {
-	b := p.Brief()
+	b := p.answer.Brief()
 	v.IfSteady, v.MayBeMixed = b.IfSteady, b.MayBeMixed
 	hasOtherGap := slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return g.Decides && !g.IfSteady })
 	if b.IfSteady && !hasOtherGap && v.Level == view.Unknown && p.plan != nil { // the headline has a verdict

@@ -39,10 +39,10 @@ func (j *job) planDetail() (v view.PlanDetail) {
 	if p.plan != nil {
 		v.Load = loadOf(p.plan)
 	}
-	if r, isSimulated := p.Detail.(*fleet.Result); isSimulated && len(r.Moves) > 0 && !p.scenario.MovesReplicas() {
+	if r, isSimulated := p.answer.Detail.(*fleet.Result); isSimulated && len(r.Moves) > 0 && !p.scenario.MovesReplicas() {
 		v.Moves = len(r.Moves)
 	}
-	if p.service != nil && p.service.Instance.Service != nil {
+	if p.service != nil && p.service.Instance.Request.Service != nil {
 		j.addServiceAnswers(&v, p.service.Instance)
 		if chase, ok := provider.ChaseOf(p.service.Instance.Request); ok {
 			plot := report.ChaseLevels(&chase)

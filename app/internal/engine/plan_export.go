@@ -25,11 +25,11 @@ func (j *job) exportPlan() view.Export {
 		return view.Export{Warnings: []string{problems[0].Text}, Incomplete: true}
 	}
 	if j.Item == view.ExportCSV {
-		p.Answer = cmp.Or(p.disks, p.Answer) // the check of a service has no curve of its own
+		p.answer = cmp.Or(p.disks, p.answer) // the check of a service has no curve of its own
 	}
 	switch {
 	case j.Item == view.ExportMoves:
-		return j.exportMoves(p.Answer)
+		return j.exportMoves(p.answer)
 	case j.Item == view.ExportCurve:
 		deciding := max(slices.IndexFunc(p.plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }), 0)
 		curve := outlookOf(p, p.plan.Cases[deciding])
@@ -37,22 +37,22 @@ func (j *job) exportPlan() view.Export {
 		return view.Export{Curve: curve.Chart()}
 	case j.Item == view.ExportCSV || j.Item == view.ExportJSON:
 		var text bytes.Buffer
-		if err := p.WriteFile(&text, answer.Format(j.Item)); err != nil {
+		if err := p.answer.WriteFile(&text, answer.Format(j.Item)); err != nil {
 			panic(err) // the menu offers only the formats of the question
 		}
 		return view.Export{Text: text.String()}
 	}
 	if j.Item == view.ExportCommand && len(j.Plan.Today) == 0 && view.IsBalanced(*j.Plan) { // the balancing panel assigns the brokers
 		j.place(view.KafkaPlaces)
-		p.Answer = cmp.Or(p.disks, p.Answer)
+		p.answer = cmp.Or(p.disks, p.answer)
 	}
 	ctx, scenario := j.loadPlan(*j.Plan)
 	var topics answer.Exported
 	var err error
 	if j.Item == view.ExportCommand {
-		topics, err = answer.ExportCommands(ctx, scenario, p.Answer)
+		topics, err = answer.ExportCommands(ctx, scenario, p.answer)
 	} else {
-		topics, err = answer.ExportTopics(ctx, scenario, p.Answer, export.Format(j.Item))
+		topics, err = answer.ExportTopics(ctx, scenario, p.answer, export.Format(j.Item))
 	}
 	v := j.shownExport(topics, err)
 	v.Needs = j.fieldsOf(topics.Needs)

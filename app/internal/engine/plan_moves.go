@@ -26,7 +26,7 @@ func (j *job) balancing() (v view.Balancing) {
 		return view.Balancing{Missing: []string{problems[0].Text}, Incomplete: true}
 	}
 	ctx, scenario := j.loadPlan(*j.Plan)
-	v, err := answer.ExportPlacement(ctx, scenario, p.Answer, added...)
+	v, err := answer.ExportPlacement(ctx, scenario, p.answer, added...)
 	if j.check(); err != nil {
 		reason := view.Sentence(core.Printable(err.Error()))
 		if len(added) > 0 {
@@ -115,7 +115,7 @@ func leadWithDrop(v *view.Plan, p *planned) {
 		return
 	}
 	// The replicas of a broker that is down can raise the usage, and a loss of records must stay in the headline.
-	if percentOf(v.Placements[0]) >= percentOf(v.Placements[1]) || len(p.Brief().Shortened) > 0 {
+	if percentOf(v.Placements[0]) >= percentOf(v.Placements[1]) || len(p.answer.Brief().Shortened) > 0 {
 		return
 	}
 	v.Headline = view.Sprintf("The fullest disk drops from %s to %s if you balance the replicas",

@@ -87,7 +87,7 @@ func (j *job) addWayToBalance(v *view.Plan, p *planned, how placing) {
 		v.Placement = view.Plain("Kafka moves no replica to a new disk or broker.")
 	case j.Plan.Baseline != nil: // no export moves replicas whose brokers are only assumed
 	case !how.isRunning && (v.Placements != nil || how.isBalanced):
-		v.Uneven = how.isBalanced || p.target != "" && slices.ContainsFunc(p.Brief().Fixes, onlyBalances)
+		v.Uneven = how.isBalanced || p.target != "" && slices.ContainsFunc(p.answer.Brief().Fixes, onlyBalances)
 		export := view.Action{Label: "Export commands that balance the replicas…", Act: view.ActExportBalanced, Value: view.ExportCommand}
 		v.Assignment = &view.Way{Action: export}
 		if v.Placements != nil {

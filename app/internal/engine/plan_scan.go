@@ -23,7 +23,7 @@ func (j *job) keepScanForecast(v *view.Plan, p *planned) {
 		return
 	}
 	v.Headline = scan.Headline
-	if scan.Summary != nil && p.Brief().Cause != "" && len(v.Causes) > 0 { // it continues that headline
+	if scan.Summary != nil && p.answer.Brief().Cause != "" && len(v.Causes) > 0 { // it continues that headline
 		v.Causes[0] = scan.Summary
 	}
 	scan.Chart.Legend = slices.Concat(scan.Legend, scan.Chart.Legend)
@@ -45,7 +45,7 @@ func (j *job) mayKeepScanForecast() bool {
 
 // raiseDiskFix gives the fix with larger disks the size that the scan advises, which holds for the whole range of its headline.
 func (s *scanned) raiseDiskFix(fixes []view.Action) {
-	size := answer.ScanDiskSize(s.ScanResult)
+	size := answer.ScanDiskSize(s.result)
 	for i := range fixes {
 		fix := &fixes[i]
 		fields := link.Decode(fix.Value)
@@ -55,6 +55,6 @@ func (s *scanned) raiseDiskFix(fixes []view.Action) {
 		fix.Figure = s.size(size)
 		fix.Label = fmt.Sprintf("Disks of %s", fix.Figure)
 		fix.Value = link.Encode(fields.With("disk", sizeSetting(fix.Figure)))
-		fix.Effect = fmt.Sprintf("for %s only, at the upper end of the measured throughput", view.Horizon(s.Horizon))
+		fix.Effect = fmt.Sprintf("for %s only, at the upper end of the measured throughput", view.Horizon(s.result.Horizon))
 	}
 }

@@ -35,7 +35,7 @@ func (j *job) addService(v *view.Plan, a *answer.Answer) {
 	case v.Cases != nil:
 	case reservation != nil:
 		j.addReservation(v, reservation, a.Instance.Units)
-	case a.Instance.Limits().Scope == provider.InstanceStorage && j.addCourseOfInstance(v):
+	case a.Instance.Request.Limits().Scope == provider.InstanceStorage && j.addCourseOfInstance(v):
 	case a.Instance.Disk != nil:
 		addUsage(v, a.Instance)
 	default:
@@ -45,7 +45,7 @@ func (j *job) addService(v *view.Plan, a *answer.Answer) {
 
 // storageSum returns how the storage of an instance adds up, which takes a sizing.
 func (j *job) storageSum(p *planned) []view.SumLine {
-	sized := p.Answer
+	sized := p.answer
 	if p.target == "" {
 		ctx, scenario := j.loadPlan(*j.Plan)
 		if sized, _ = j.ask(ctx, scenario, answer.Size{For: sizing.Disk, AnswerOnly: true}); sized == nil {
@@ -81,8 +81,8 @@ func addUsage(v *view.Plan, i *answer.Instance) {
 	d := i.Disk
 	plot := report.DiskLevels(d)
 	v.Usage = &view.Plot{Title: "Disk usage of the instance", Sentence: withStrongFigures(plot.Summary), Chart: chart.Thresholds(&plot)}
-	for _, rule := range i.Service.Rules {
-		if rule.Ladder != nil && slices.Contains(rule.Plans, i.Plan().ID) {
+	for _, rule := range i.Request.Service.Rules {
+		if rule.Ladder != nil && slices.Contains(rule.Plans, i.Request.Plan().ID) {
 			v.Usage.Chart.Legend = append(v.Usage.Chart.Legend, view.LegendItem{Label: rule.Says})
 		}
 	}
@@ -97,10 +97,10 @@ func addUsage(v *view.Plan, i *answer.Instance) {
 // limitsOf lists the rules of an instance's plan, the violated ones first. The worst verdict comes first.
 func limitsOf(i *answer.Instance, verdicts []provider.Verdict) *view.Table {
 	var found, others [][]view.Cell
-	for _, rule := range i.Service.Rules {
+	for _, rule := range i.Request.Service.Rules {
 		says := view.Cell{Words: markKeys(rule.Says)}
 		switch at := slices.IndexFunc(verdicts, func(v provider.Verdict) bool { return v.Rule == rule.ID && v.Effect != provider.Accepted }); {
-		case len(rule.Plans) > 0 && !slices.Contains(rule.Plans, i.Plan().ID):
+		case len(rule.Plans) > 0 && !slices.Contains(rule.Plans, i.Request.Plan().ID):
 		case at >= 0:
 			found = append(found, []view.Cell{says, {Level: levelOf(verdicts[at].Effect), Text: verdicts[at].Effect.Label()}})
 		case !slices.ContainsFunc(slices.Concat(found, others), func(row []view.Cell) bool { return slices.Equal(row[0].Words, says.Words) }):
@@ -110,5 +110,5 @@ func limitsOf(i *answer.Instance, verdicts []provider.Verdict) *view.Table {
 	if len(found)+len(others) == 0 {
 		return nil
 	}
-	return &view.Table{ID: "limits", Caption: fmt.Sprintf("Limits of %s", i.Service.Name), Columns: view.Columns(0, 0, "Limit", "Verdict"), Rows: append(found, others...)}
+	return &view.Table{ID: "limits", Caption: fmt.Sprintf("Limits of %s", i.Request.Service.Name), Columns: view.Columns(0, 0, "Limit", "Verdict"), Rows: append(found, others...)}
 }

@@ -54,11 +54,11 @@ func (j *job) reportPlan(r *answer.Report) *answer.Answer {
 	for _, notice := range shown.Notices {
 		r.Notices = append(r.Notices, notice.Text.String())
 	}
-	if p.IsChange() {
+	if p.answer.IsChange() {
 		ctx, scenario := j.loadPlan(*j.Plan)
-		r.Commands = answer.CommandsOf(answer.ExportCommands(ctx, scenario, p.Answer))
+		r.Commands = answer.CommandsOf(answer.ExportCommands(ctx, scenario, p.answer))
 	}
-	return p.Answer
+	return p.answer
 }
 
 // reportTopic is [job.reportPlan] for the Partition tab. lead is as in [view.ReportLead].

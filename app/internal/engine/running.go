@@ -77,7 +77,7 @@ func (j *job) scan(settings view.Pairs, q answer.Scan) (*answer.Answer, *answer.
 
 // scanned is the result of a scan as the page shows it at some time.
 type scanned struct {
-	*answer.ScanResult
+	result   *answer.ScanResult
 	answer   *answer.Answer
 	settings view.Pairs
 	measured *scanned     // without the what-ifs; itself if there are none
@@ -92,21 +92,21 @@ func (j *job) scanned(q answer.Scan) (*scanned, *answer.Invalid) {
 		if invalid != nil {
 			return nil, invalid
 		}
-		s := &scanned{ScanResult: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: j.now()}
+		s := &scanned{result: a.Detail.(*answer.ScanResult), answer: a, settings: settings, now: j.now()}
 		s.measured, s.order = s, s.stackingOrder()
 		return s, nil
 	}
 	s, invalid := of(j.Settings)
-	if invalid != nil || len(s.WhatIf) == 0 {
+	if invalid != nil || len(s.result.WhatIf) == 0 {
 		return s, invalid
 	}
 	asMeasured := j.Settings
-	for _, whatIf := range s.WhatIf { // its value may be written otherwise than it was typed
+	for _, whatIf := range s.result.WhatIf { // its value may be written otherwise than it was typed
 		key, _, _ := strings.Cut(whatIf, "=")
 		asMeasured = asMeasured.Without(key)
 	}
-	if s.Horizon > 30*units.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
-		s.measured, invalid = of(asMeasured.With("horizon", s.Horizon.Text()))
+	if s.result.Horizon > 30*units.Day && asMeasured.Get("horizon") == "" { // a what-if is followed further than a plain scan
+		s.measured, invalid = of(asMeasured.With("horizon", s.result.Horizon.Text()))
 	} else {
 		s.measured, invalid = of(asMeasured)
 	}
@@ -122,7 +122,7 @@ func (j *job) number(option string) int64 {
 	return n
 }
 
-func (s *scanned) size(b units.Bytes) string { return s.Units.Text(b) }
+func (s *scanned) size(b units.Bytes) string { return s.result.Units.Text(b) }
 
 func (j *job) running(q answer.Scan) (v view.Running) {
 	s, invalid := j.scanned(q)
@@ -131,7 +131,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 			v.Outputs[0].Why = ""
 		}
 	} else {
-		v.Outputs = outputs(s.Outputs)
+		v.Outputs = outputs(s.result.Outputs)
 	}
 	if v.Problems = append(j.diskProblems(), j.factorProblems()...); v.Problems != nil {
 		return v
@@ -147,8 +147,8 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		return v
 	}
 	v = view.Running{
-		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.HasForecast(), Old: s.IsOld(s.now), Horizon: s.Horizon, NotChecked: s.NotChecked,
-		NeedsCapacity: slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
+		Result: j.scanResult(s), Outputs: v.Outputs, HasForecast: s.result.HasForecast(), Old: s.result.IsOld(s.now), Horizon: s.result.Horizon, NotChecked: s.result.NotChecked,
+		NeedsCapacity: slices.ContainsFunc(s.result.LogDirs, func(d answer.ScanLogDir) bool { return lacksCapacity(&d) }),
 		Tried:         s.tried(), Inputs: s.measured.settings, OnlyVolumes: s.onlyVolumes(),
 	}
 	if v.OnlyVolumes {
@@ -164,8 +164,8 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 	for _, cause := range b.Findings[:b.LargeCauses] {
 		v.LargeCauses = append(v.LargeCauses, markKeys(forPage(cause)))
 	}
-	v.OnePartition = isOnePartition(s.ScanResult) && !view.HasSnapshot(j.Files)
-	if s.HasForecast() {
+	v.OnePartition = isOnePartition(s.result) && !view.HasSnapshot(j.Files)
+	if s.result.HasForecast() {
 		v.Request = b.Request
 	}
 	v.Notices, v.Caveats = s.warnings(v.Gaps)
@@ -173,7 +173,7 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 		v.Notices = append(v.Notices, view.Noticef(view.Info,
 			"Each listing counts as another broker. If some show one broker at different times, remove all but the newest."))
 	}
-	for _, t := range s.Topics {
+	for _, t := range s.result.Topics {
 		v.NeedsRecordSize = v.NeedsRecordSize || t.Bytes == nil && t.Produce == nil && t.Records != nil
 		v.NeedsThroughput = v.NeedsThroughput || t.Bytes != nil && (t.Produce == nil || *t.Source == "estimate")
 	}
@@ -185,10 +185,10 @@ func (j *job) running(q answer.Scan) (v view.Running) {
 
 func (j *job) scanResult(s *scanned) view.Result {
 	r := view.Result{Brief: j.brief(s.answer)}
-	if r.Bars = nil; !s.HasForecast() && !s.AtRisk { // the status would call the forecast missing
+	if r.Bars = nil; !s.result.HasForecast() && !s.result.AtRisk { // the status would call the forecast missing
 		r.Brief = view.Brief{Headline: r.Headline, Question: r.Question, Causes: r.Causes}
 	}
-	for _, a := range s.Assumed {
+	for _, a := range s.result.Assumed {
 		a.Why = forPage(a.Why)
 		r.Assumptions = append(r.Assumptions, a)
 	}
@@ -198,10 +198,10 @@ func (j *job) scanResult(s *scanned) view.Result {
 // warnings divides those that no gap repeats. Only the ones about a what-if stay in view, because each output has its row.
 func (s *scanned) warnings(gaps []view.Gap) (ofWhatIfs, ofFiles []view.Notice) {
 	var tried, measured []string
-	for _, warning := range s.Warnings {
+	for _, warning := range s.result.Warnings {
 		switch {
 		case slices.ContainsFunc(gaps, func(g view.Gap) bool { return g.Advice == core.Printable(warning) }):
-		case slices.Contains(s.measured.Warnings, warning):
+		case slices.Contains(s.measured.result.Warnings, warning):
 			measured = append(measured, warning)
 		default:
 			tried = append(tried, warning)
@@ -212,14 +212,14 @@ func (s *scanned) warnings(gaps []view.Gap) (ofWhatIfs, ofFiles []view.Notice) {
 
 // onlyVolumes reports whether the files have only the output of df.
 func (s *scanned) onlyVolumes() bool {
-	return len(s.Topics) == 0 && len(s.LogDirs) > 0 &&
-		!slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Capacity == nil || d.NotInReplicas != nil })
+	return len(s.result.Topics) == 0 && len(s.result.LogDirs) > 0 &&
+		!slices.ContainsFunc(s.result.LogDirs, func(d answer.ScanLogDir) bool { return d.Capacity == nil || d.NotInReplicas != nil })
 }
 
 // repeatsLogDir reports whether several listings without a broker ID show replicas at the same path.
 func (s *scanned) repeatsLogDir() bool {
 	seen := map[string]bool{}
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if d.Broker != nil || d.Replicas == 0 {
 			continue
 		}
@@ -234,7 +234,7 @@ func (s *scanned) repeatsLogDir() bool {
 func (s *scanned) addFindings(v *view.Running) {
 	const maxNames = 10
 	v.WayOut = s.wayOut()
-	first, others := s.FindingGroups()
+	first, others := s.result.FindingGroups()
 	for i, f := range first {
 		finding := view.RunningFinding{ID: f.ID, Title: f.Title, Cause: f.Cause, Evidence: f.Evidence, Next: forPage(f.Next), Commands: f.Commands,
 			Undo: f.Undo}
@@ -249,6 +249,6 @@ func (s *scanned) addFindings(v *view.Running) {
 		v.Remarks = append(v.Remarks, markKeys(forPage(remark)))
 	}
 	if first == nil {
-		v.NoFindings = s.NoFindings()
+		v.NoFindings = s.result.NoFindings()
 	}
 }

@@ -118,7 +118,7 @@ type shownSeries struct {
 // shownSeriesOf cuts the series soon after the latest time at which the volume is full.
 func (s *scanned) shownSeriesOf(d *answer.ScanLogDir) *shownSeries {
 	series := d.Series
-	c := &shownSeries{to: s.Horizon}
+	c := &shownSeries{to: s.result.Horizon}
 	latest := d.FullIn.Latest
 	if first := d.FullIn.Earliest; latest == nil && first != nil && d.Verdict != "unknown" { // it may never be full
 		latest = new(3 * *first)
@@ -242,7 +242,7 @@ func (s *scanned) usageTicks(d *answer.ScanLogDir, highest units.Bytes) (ticks [
 		}
 		return ticks
 	}
-	unit := s.Units.UnitFor(highest)
+	unit := s.result.Units.UnitFor(highest)
 	top, step := max(float64(highest)/float64(unit.Size), 1), 0.5
 	for i := 0; 4*step < top; i++ {
 		step *= [...]float64{2, 2, 2.5}[i%3]
@@ -344,7 +344,7 @@ func lastingLabel(d *answer.ScanLogDir) string {
 
 // noticeTime says when a log directory with an early notice is full, in the figures of the brief.
 func (s *scanned) noticeTime(d *answer.ScanLogDir) string {
-	if s.IsOld(s.now) {
+	if s.result.IsOld(s.now) {
 		return fmt.Sprintf("Full on %s", s.date(d.EarlyNotice.FullIn))
 	}
 	return fmt.Sprintf("Full in %s", d.EarlyNotice.FullInText())
@@ -366,7 +366,7 @@ func (s *scanned) drawCapacity(p *forecastPlot, d *answer.ScanLogDir) {
 }
 
 func (s *scanned) timeLabel(at units.Millis) string {
-	switch old := s.IsOld(s.now); {
+	switch old := s.result.IsOld(s.now); {
 	case at == 0 && old:
 		return "Snapshot"
 	case at == 0:

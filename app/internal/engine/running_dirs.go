@@ -19,8 +19,8 @@ func lacksCapacity(d *answer.ScanLogDir) bool { return d.Used != nil && d.Capaci
 
 // selected returns the log directory with a name, or else the first of [scanned.measuredFirst] that is online. It is nil if there is none.
 func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
-	for i := range s.LogDirs {
-		if d := &s.LogDirs[i]; d.Used != nil && d.Name == name {
+	for i := range s.result.LogDirs {
+		if d := &s.result.LogDirs[i]; d.Used != nil && d.Name == name {
 			return d
 		} else if d.Used != nil && (worst == nil || lacksCapacity(worst) && !lacksCapacity(d)) {
 			worst = d
@@ -32,7 +32,7 @@ func (s *scanned) selected(name string) (worst *answer.ScanLogDir) {
 // measuredFirst returns the log directories, the worst first. Those of unknown capacity are last, because the headline is about the others.
 func (s *scanned) measuredFirst() []answer.ScanLogDir {
 	var known, unknown []answer.ScanLogDir
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if lacksCapacity(&d) {
 			unknown = append(unknown, d)
 		} else {
@@ -82,8 +82,8 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	if assumed := s.assumedDisk(); assumed > 0 {
 		v.AssumedDisk = s.diskSetting(assumed)
 	}
-	for i := range s.measured.LogDirs {
-		if d := &s.measured.LogDirs[i]; d.Used != nil {
+	for i := range s.measured.result.LogDirs {
+		if d := &s.measured.result.LogDirs[i]; d.Used != nil {
 			v.Selectable = append(v.Selectable, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
 	}
@@ -101,7 +101,7 @@ func (s *scanned) addLogDirs(v *view.Running, shown int, selected string) {
 	if before := s.measured.selected(selected); before != nil {
 		d := s.selected(before.Name)
 		v.HasRoom = before.Verdict == "fits" && !s.isAboveLimit(before)
-		if text := s.measured.LeftoversText(before); text != "" && len(s.LogDirs) > 1 {
+		if text := s.measured.result.LeftoversText(before); text != "" && len(s.result.LogDirs) > 1 {
 			v.Leftovers = fmt.Sprintf("%s: %s", labelOf(before), text)
 		} else {
 			v.Leftovers = text
@@ -124,9 +124,9 @@ func (s *scanned) sizeOrDash(b *units.Bytes) string {
 // diskSize keeps 1000 GiB from becoming 0.977 TiB, which is hard to compare with the GiB that are used of it. A disk that was ordered as
 // 1,200 GiB keeps that unit too, as in a plan.
 func (s *scanned) diskSize(b units.Bytes) string {
-	unit := s.Units.UnitFor(b)
+	unit := s.result.Units.UnitFor(b)
 	if unit.Size == units.TiB && b%units.GiB == 0 && b%(units.TiB/4) != 0 {
-		unit = s.Units.UnitFor(units.GiB)
+		unit = s.result.Units.UnitFor(units.GiB)
 	}
 	if b/unit.Size >= 1000 {
 		return unit.Number(b, 0) + "\u00a0" + unit.Name
@@ -210,9 +210,9 @@ func editable(key, text, measured string) view.Editable {
 // logDir returns the bar of a measured log directory, with the what-ifs.
 func (s *scanned) logDir(measured *answer.ScanLogDir) view.RunningLogDir {
 	v := view.RunningLogDir{Name: measured.Name, Label: labelOf(measured), Level: view.Error, Offline: measured.Used == nil}
-	if len(s.LogDirs) == 1 && measured.Broker == nil {
+	if len(s.result.LogDirs) == 1 && measured.Broker == nil {
 		v.Label = cmp.Or(core.Printable(measured.Path), v.Label)
-	} else if measured.Broker != nil && !slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return sameBroker(d, *measured) && d.Name != measured.Name }) {
+	} else if measured.Broker != nil && !slices.ContainsFunc(s.result.LogDirs, func(d answer.ScanLogDir) bool { return sameBroker(d, *measured) && d.Name != measured.Name }) {
 		v.Label = fmt.Sprintf("Broker %d", *measured.Broker)
 	}
 	if measured.Cordoned {
@@ -272,22 +272,22 @@ func afterDeletion(d *answer.ScanLogDir) *answer.ScanLogDir {
 }
 
 // date returns the day, in UTC, that is some time after the snapshot.
-func (s *scanned) date(after units.Millis) string { return shortDay(*s.TakenAt + after) }
+func (s *scanned) date(after units.Millis) string { return shortDay(*s.result.TakenAt + after) }
 
 // when returns the forecast for a log directory in a few words.
 func (s *scanned) when(d *answer.ScanLogDir) string {
-	full, old := d.FullIn, s.IsOld(s.now)
+	full, old := d.FullIn, s.result.IsOld(s.now)
 	switch {
 	case d.Verdict == "offline":
 		return "Offline"
 	case d.Verdict == "full":
 		return "Full"
-	case !s.HasForecast() || d.Capacity == nil:
+	case !s.result.HasForecast() || d.Capacity == nil:
 		return ""
 	case d.Verdict == "fits" && old:
-		return fmt.Sprintf("Not full before %s", s.date(s.Horizon))
+		return fmt.Sprintf("Not full before %s", s.date(s.result.Horizon))
 	case d.Verdict == "fits":
-		return fmt.Sprintf("Not full within %s", view.Horizon(s.Horizon))
+		return fmt.Sprintf("Not full within %s", view.Horizon(s.result.Horizon))
 	case full.Earliest == nil && full.Latest == nil && d.Verdict == "unknown":
 		return ""
 	case full.Earliest == nil && full.Latest == nil:
@@ -301,11 +301,11 @@ func (s *scanned) when(d *answer.ScanLogDir) string {
 	case old:
 		return fmt.Sprintf("Not full before %s", s.date(*full.Earliest))
 	case full.Latest == nil && d.Verdict != "unknown":
-		return fmt.Sprintf("May be full in %s", s.FullInText(d.Verdict, full))
+		return fmt.Sprintf("May be full in %s", s.result.FullInText(d.Verdict, full))
 	case full.Latest == nil:
-		return fmt.Sprintf("Room for %s", s.FullInText(d.Verdict, full))
+		return fmt.Sprintf("Room for %s", s.result.FullInText(d.Verdict, full))
 	}
-	return fmt.Sprintf("Full in %s", s.FullInText(d.Verdict, full))
+	return fmt.Sprintf("Full in %s", s.result.FullInText(d.Verdict, full))
 }
 
 // part is a piece of a volume's used space.
@@ -338,7 +338,7 @@ func topicClass(rank int) string { return [...]string{"t0", "t1", "t2", "t5"}[mi
 
 // unexplained returns the part for space whose content the files do not show. It is the same on all disks, because they share a legend.
 func (s *scanned) unexplained() part {
-	if slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.Replicas > 0 || d.NotInReplicas != nil }) {
+	if slices.ContainsFunc(s.result.LogDirs, func(d answer.ScanLogDir) bool { return d.Replicas > 0 || d.NotInReplicas != nil }) {
 		return part{label: "Not listed", class: unlistedClass}
 	}
 	return part{label: "Used", class: "outside"}
@@ -371,7 +371,7 @@ func (s *scanned) legend(dirs []answer.ScanLogDir) (items []view.LegendItem) {
 		}
 		d := afterDeletion(s.selected(dirs[i].Name)) // as in its bar
 		for k, p := range s.parts(d) {
-			if len(s.LogDirs) == 1 {
+			if len(s.result.LogDirs) == 1 {
 				p.label = s.withSize(d, k, p)
 			}
 			if item := (view.LegendItem{Swatch: chart.Swatch(p.class), Label: p.label}); p.bytes > 0 && !slices.Contains(items, item) {

@@ -87,7 +87,7 @@ func (j *job) exportWhatIfs() view.Export {
 // scanCard returns the brief and the worst log directories as one picture.
 func (j *job) scanCard(s *scanned) *card.Card {
 	const maxRows = 6
-	b, dirs := j.brief(s.answer), s.LogDirs[:min(len(s.LogDirs), maxRows)]
+	b, dirs := j.brief(s.answer), s.result.LogDirs[:min(len(s.result.LogDirs), maxRows)]
 	c := chart.Card{Headline: b.Headline, Summary: slices.Concat(b.Causes[:min(len(b.Causes), 1)]...), Legend: s.legend(dirs), Inputs: b.Question.String() + "."}
 	c.Status = map[view.Level]chart.Status{view.OK: chart.OK, view.Warning: chart.Warning, view.Error: chart.Error, view.Unknown: chart.Unknown}[b.Level]
 	for i := range dirs {
@@ -100,8 +100,8 @@ func (j *job) scanCard(s *scanned) *card.Card {
 		c.Headline = slices.Concat(c.Headline, view.Plain(". "+view.DeletesRecords))
 	}
 	note := j.oldScan(nil)
-	if len(s.Findings) > 0 && !s.Findings[0].Minor {
-		note = strings.TrimSpace(note + " " + s.Findings[0].Title + ".")
+	if len(s.result.Findings) > 0 && !s.result.Findings[0].Minor {
+		note = strings.TrimSpace(note + " " + s.result.Findings[0].Title + ".")
 	}
 	if note != "" {
 		c.Note = view.Plain(note)
@@ -112,8 +112,8 @@ func (j *job) scanCard(s *scanned) *card.Card {
 	for _, p := range s.measured.settings {
 		c.Inputs += " " + p.Key + "=" + view.Clip(p.Value)
 	}
-	if len(s.Assumed) > 0 {
-		c.Assumptions = s.Assumed[0].Why
+	if len(s.result.Assumed) > 0 {
+		c.Assumptions = s.result.Assumed[0].Why
 	}
 	return &card.Card{Card: c}
 }

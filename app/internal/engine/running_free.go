@@ -32,8 +32,8 @@ func (j *job) freeQuestion(s *scanned) (q answer.Scan, problem string) {
 
 // toFree is [scanned.selected], but it includes an offline log directory that was listed.
 func (s *scanned) toFree(name string) *answer.ScanLogDir {
-	for i := range s.LogDirs {
-		if d := &s.LogDirs[i]; d.Used == nil && d.Reserve != nil && (name == "" || name == d.Name) {
+	for i := range s.result.LogDirs {
+		if d := &s.result.LogDirs[i]; d.Used == nil && d.Reserve != nil && (name == "" || name == d.Name) {
 			return d
 		}
 	}
@@ -52,11 +52,11 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 	if d := s.toFree(j.Options.Get(view.RunningDir)); d != nil {
 		v.Dir = d.Name
 		if q.Free == 0 && problem == "" {
-			q = answer.Scan{Free: answer.ScanAmount(s.ScanResult, d.Name), On: d.Name}
+			q = answer.Scan{Free: answer.ScanAmount(s.result, d.Name), On: d.Name}
 		}
 	}
-	for i := range s.LogDirs {
-		if d := &s.LogDirs[i]; d.Used == nil && d.Reserve != nil {
+	for i := range s.result.LogDirs {
+		if d := &s.result.LogDirs[i]; d.Used == nil && d.Reserve != nil {
 			v.Offline = append(v.Offline, view.Choice{Value: d.Name, Label: labelOf(d)})
 		}
 	}
@@ -68,28 +68,28 @@ func (j *job) freeSpace() (v view.FreeSpace) {
 		v.Problem = view.Sentence(invalid.Error())
 		return v
 	}
-	s.ScanResult = a.Detail.(*answer.ScanResult)
-	for _, step := range s.Target.First {
+	s.result = a.Detail.(*answer.ScanResult)
+	for _, step := range s.result.Target.First {
 		v.First = append(v.First, view.RunningStep{Title: forPage(step.Text), Text: forPage(step.Note), Loss: step.Loss, Commands: step.Commands, Undo: step.Undo})
 	}
-	for i := range s.Free {
-		v.Options = append(v.Options, s.freeOption(&s.Free[i], s.selected(q.On)))
+	for i := range s.result.Free {
+		v.Options = append(v.Options, s.freeOption(&s.result.Free[i], s.selected(q.On)))
 	}
 	// The options are in the order of their risk, so the one that lasts may be far down.
-	if i := slices.IndexFunc(s.Free, func(o answer.ScanOption) bool { return o.Verdict == "fits" }); i > 0 {
-		v.Lasting = fmt.Sprintf("The safest option comes first, but the disk can still fill up after it. The first that lasts for %s is “%s”.", view.Horizon(s.Horizon), s.Free[i].Title)
+	if i := slices.IndexFunc(s.result.Free, func(o answer.ScanOption) bool { return o.Verdict == "fits" }); i > 0 {
+		v.Lasting = fmt.Sprintf("The safest option comes first, but the disk can still fill up after it. The first that lasts for %s is “%s”.", view.Horizon(s.result.Horizon), s.result.Free[i].Title)
 	}
-	if v.Notes = s.Target.Notes; !reflect.DeepEqual(s.wayOut(), tried.measured.wayOut()) {
+	if v.Notes = s.result.Target.Notes; !reflect.DeepEqual(s.wayOut(), tried.measured.wayOut()) {
 		v.Steps = s.wayOut()
 	}
 	return v
 }
 
 func (s *scanned) wayOut() (steps []view.RunningStep) {
-	if s.Failure == nil {
+	if s.result.Failure == nil {
 		return nil
 	}
-	for _, stage := range s.Failure.Stages() {
+	for _, stage := range s.result.Failure.Stages() {
 		step := recoveryAction(stage.Step)
 		for _, next := range stage.Then {
 			step.Then = append(step.Then, recoveryAction(next))
@@ -125,8 +125,8 @@ func runningChange(c answer.ScanChange) view.RunningChange {
 func (s *scanned) freeOption(o *answer.ScanOption, d *answer.ScanLogDir) view.FreeOption {
 	v := view.FreeOption{
 		RunningChange: runningChange(answer.ScanChange{Settings: o.Settings, Note: o.Note, Loss: o.Loss, Commands: o.Commands, Undo: o.Undo, Move: o.Move}),
-		Title:         o.Title, Freed: s.size(o.Freed), Within: view.Capitalize(s.WithinText(o)),
-		Unread: s.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
+		Title:         o.Title, Freed: s.size(o.Freed), Within: view.Capitalize(s.result.WithinText(o)),
+		Unread: s.result.UnreadText(o), Deletes: o.Kind == "expired" || o.Kind == "retention",
 	}
 	if o.VolumeUsed != nil && d.Capacity != nil {
 		after := *d

@@ -45,7 +45,7 @@ func (j *job) factorProblems() (problems []view.Problem) {
 
 // changes returns the what-ifs with all their commands.
 func (s *scanned) changes() (all []view.RunningChange) {
-	for _, c := range answer.ScanChanges(s.ScanResult, true) {
+	for _, c := range answer.ScanChanges(s.result, true) {
 		all = append(all, runningChange(c))
 	}
 	return all
@@ -80,7 +80,7 @@ func (s *scanned) tried() *view.RunningTrial {
 
 // frees reports whether the what-ifs free space at once.
 func (s *scanned) frees() bool {
-	return slices.ContainsFunc(s.LogDirs, func(d answer.ScanLogDir) bool { return d.After != nil })
+	return slices.ContainsFunc(s.result.LogDirs, func(d answer.ScanLogDir) bool { return d.After != nil })
 }
 
 // effect says what the what-ifs free. Unless that settles it, it compares the worst log directory with the worst one as measured.
@@ -88,7 +88,7 @@ func (s *scanned) effect(freed string) view.Words {
 	after, before := s.outlook(), s.measured.outlook()
 	known := after != "" && before != ""
 	switch {
-	case freed != "" && (s.frees() && !s.AtRisk || !known || after == before):
+	case freed != "" && (s.frees() && !s.result.AtRisk || !known || after == before):
 		return withStrongFigures(freed)
 	case !known:
 		return view.Plain("The input does not show its effect on the disks")
@@ -101,7 +101,7 @@ func (s *scanned) effect(freed string) view.Words {
 // outlook returns when the first log directory is full, or else the highest peak.
 func (s *scanned) outlook() string {
 	d := s.selected("")
-	peak, _, known := s.Fullest()
+	peak, _, known := s.result.Fullest()
 	switch {
 	case d == nil:
 		return ""
@@ -117,7 +117,7 @@ func (s *scanned) outlook() string {
 // expectedPeak returns the expected peak of the fullest volume, which the headline names too.
 func (s *scanned) expectedPeak() (fullest answer.Bar) {
 	share := func(b answer.Bar) float64 { return float64(b.Peak) / float64(max(b.Size, 1)) }
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if d.Capacity == nil || d.VolumeUsed == nil {
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 // scale returns the size that the whole width of every bar stands for.
 func (s *scanned) scale() units.Bytes {
 	var capacity, replicas, peak units.Bytes
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if d.Capacity != nil {
 			capacity = max(capacity, *d.Capacity)
 		} else if d.Used != nil {
@@ -30,7 +30,7 @@ func (s *scanned) scale() units.Bytes {
 // assumedDisk returns the smallest known capacity. It is 0 if all are known, or none.
 func (s *scanned) assumedDisk() (smallest units.Bytes) {
 	lacksOne := false
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if d.Capacity != nil {
 			smallest = min(cmp.Or(smallest, *d.Capacity), *d.Capacity)
 		}
@@ -52,10 +52,10 @@ func mayBeOn(d, volume *answer.ScanLogDir) bool {
 // may be one disk, they are from several hosts, and each keeps its own bar. So does a volume whose replicas are listed.
 func (s *scanned) foldedVolumes() (folded []*answer.ScanLogDir) {
 	taken := map[int]int{} // the volume, by log directory
-	for i := range s.LogDirs {
-		volume, fits := &s.LogDirs[i], false
-		for k := 0; k < len(s.LogDirs) && volume.Candidates != nil && volume.Replicas == 0; k++ {
-			if !mayBeOn(&s.LogDirs[k], volume) {
+	for i := range s.result.LogDirs {
+		volume, fits := &s.result.LogDirs[i], false
+		for k := 0; k < len(s.result.LogDirs) && volume.Candidates != nil && volume.Replicas == 0; k++ {
+			if !mayBeOn(&s.result.LogDirs[k], volume) {
 				continue
 			}
 			if other, isTaken := taken[k]; isTaken && other != volume.Volume {
@@ -75,8 +75,8 @@ func (s *scanned) perhapsOn(d *answer.ScanLogDir) units.Bytes {
 	for _, volume := range s.foldedVolumes() {
 		if mayBeOn(d, volume) {
 			rest := *volume.VolumeUsed
-			for i := range s.LogDirs {
-				if other := &s.LogDirs[i]; sameBroker(*other, *d) && mayBeOn(other, volume) {
+			for i := range s.result.LogDirs {
+				if other := &s.result.LogDirs[i]; sameBroker(*other, *d) && mayBeOn(other, volume) {
 					rest -= *other.Used
 				}
 			}

@@ -24,8 +24,8 @@ func (s *scanned) typedToday() view.Pairs {
 		return float64(free(d)) / float64(*d.Capacity)
 	}
 	var fullest *answer.ScanLogDir
-	for i := range s.LogDirs {
-		if d := &s.LogDirs[i]; d.VolumeUsed != nil && (fullest == nil || room(d) < room(fullest)) {
+	for i := range s.result.LogDirs {
+		if d := &s.result.LogDirs[i]; d.VolumeUsed != nil && (fullest == nil || room(d) < room(fullest)) {
 			fullest = d
 		}
 	}
@@ -33,7 +33,7 @@ func (s *scanned) typedToday() view.Pairs {
 		return nil
 	}
 	var ofHost []answer.ScanLogDir
-	for _, d := range s.LogDirs {
+	for _, d := range s.result.LogDirs {
 		if hostOf(d) == hostOf(*fullest) {
 			ofHost = append(ofHost, d)
 		}

@@ -29,20 +29,20 @@ var measuredSources = view.Pairs{
 func (s *scanned) addTopics(v *view.Running, shown int, filter string) {
 	var rest, all topicSum
 	filter = strings.ToLower(strings.TrimSpace(filter))
-	for i := range s.Topics {
-		t := &s.Topics[i]
+	for i := range s.result.Topics {
+		t := &s.result.Topics[i]
 		switch all.add(t); {
 		case !strings.Contains(strings.ToLower(t.Name), filter):
 		case len(v.Topics) < shown:
-			v.Topics = append(v.Topics, s.topicRow(t, &s.measured.Topics[i], i))
+			v.Topics = append(v.Topics, s.topicRow(t, &s.measured.result.Topics[i], i))
 		default:
 			rest.add(t)
 		}
 	}
-	v.MoreTopics, v.AllTopics = rest.topics, len(s.Topics)
+	v.MoreTopics, v.AllTopics = rest.topics, len(s.result.Topics)
 	v.Rest, v.Total = s.sumRow(rest), s.sumRow(all)
 	v.Total.Name = view.Count(all.topics, "%s topic in all", "%s topics in all")
-	if v.TopicsNote = "Sizes include all replicas, and throughput does not."; s.Brokers == 1 {
+	if v.TopicsNote = "Sizes include all replicas, and throughput does not."; s.result.Brokers == 1 {
 		v.TopicsNote = "Sizes and throughput are those on this broker."
 	}
 	nameSourceOnce(v)
@@ -74,7 +74,7 @@ func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.Running
 	source := *cmp.Or(t.Source, new(""))
 	row := view.RunningTopicRow{
 		Rank: rank, Name: t.Name, Layout: view.Count(t.Partitions, "%s partition", "%s partitions"),
-		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.ExpectedText(t), dash), Oldest: cmp.Or(s.OldestText(t), dash),
+		Size: s.sizeOrDash(t.Bytes), Expected: cmp.Or(s.result.ExpectedText(t), dash), Oldest: cmp.Or(s.result.OldestText(t), dash),
 		Retention: s.retention(t, measured), Throughput: s.throughput(t, measured),
 		Source: sourceLabels[source], History: t.History, HistorySpan: t.HistorySpan,
 		NeedsKeys: t.Bytes != nil && strings.Contains(*cmp.Or(t.Policy, new("")), "compact") && !strings.HasPrefix(t.Name, "__"),
@@ -93,14 +93,14 @@ func (s *scanned) topicRow(t, measured *answer.ScanTopic, rank int) view.Running
 func (s *scanned) retention(t, measured *answer.ScanTopic) view.Editable {
 	key := retentionKey(measured)
 	if key == "" || t.RetentionMs == nil {
-		return editable(key, s.RetentionText(t), s.RetentionText(measured))
+		return editable(key, s.result.RetentionText(t), s.result.RetentionText(measured))
 	}
 	timeOf := func(t *answer.ScanTopic) string {
-		return s.RetentionText(&answer.ScanTopic{RetentionMs: t.RetentionMs})
+		return s.result.RetentionText(&answer.ScanTopic{RetentionMs: t.RetentionMs})
 	}
 	e, untimed := editable(key, timeOf(t), timeOf(measured)), *t
 	untimed.RetentionMs = new(units.Millis(-1))
-	if others := s.RetentionText(&untimed); others != timeOf(&untimed) {
+	if others := s.result.RetentionText(&untimed); others != timeOf(&untimed) {
 		e.Note = others
 	}
 	e.IsValue = true
@@ -109,7 +109,7 @@ func (s *scanned) retention(t, measured *answer.ScanTopic) view.Editable {
 
 // throughput returns the field of a topic's throughput.
 func (s *scanned) throughput(t, measured *answer.ScanTopic) view.Editable {
-	e := editable(t.Name+":topic.produce", s.ThroughputText(t), s.ThroughputText(measured))
+	e := editable(t.Name+":topic.produce", s.result.ThroughputText(t), s.result.ThroughputText(measured))
 	_, err := units.ParseRate(e.Text)
 	e.IsValue = err == nil
 	return e
@@ -127,8 +127,8 @@ func retentionKey(t *answer.ScanTopic) string {
 }
 
 func (s *scanned) hasFinding(topic string) bool {
-	for i := range s.Findings {
-		if name := s.Findings[i].Topic; name != nil && *name == topic {
+	for i := range s.result.Findings {
+		if name := s.result.Findings[i].Topic; name != nil && *name == topic {
 			return true
 		}
 	}
@@ -161,5 +161,5 @@ func (s *scanned) sumRow(sum topicSum) view.RunningTopicRow {
 		}
 		return "≥\u00a0" + text
 	}
-	return view.RunningTopicRow{Size: partial(sum.sized, s.size(sum.bytes)), Throughput: view.Editable{Text: partial(sum.rated, s.Units.Rate(sum.rate))}}
+	return view.RunningTopicRow{Size: partial(sum.sized, s.size(sum.bytes)), Throughput: view.Editable{Text: partial(sum.rated, s.result.Units.Rate(sum.rate))}}
 }

@@ -27,7 +27,7 @@ func (j *job) serviceThresholds(r *run) []provider.ChartLine {
 	if !r.Scenario.Input().HasThroughput() || len(i.Defaults) > 0 {
 		return nil
 	}
-	i.Topics[0].Follow(&r.Answer)
+	i.Request.Topics[0].Follow(&r.Answer)
 	return provider.ChartLines(i.Request)
 }
 

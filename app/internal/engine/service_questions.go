@@ -17,7 +17,7 @@ import (
 
 // addServiceAnswers answers the questions of a link about its service: whether it admits a change, and why it keeps a record.
 func (j *job) addServiceAnswers(v *view.PlanDetail, i *answer.Instance) {
-	if i.Service.Cleans {
+	if i.Request.Service.Cleans {
 		why, at := j.whyExpired(i)
 		v.Answers, v.WhyAt = []view.Notice{why}, at
 	}
@@ -26,7 +26,7 @@ func (j *job) addServiceAnswers(v *view.PlanDetail, i *answer.Instance) {
 		return
 	}
 	for _, question := range j.Plan.Cluster.Only(link.AskCreate, link.AskAdd, link.AskSet) {
-		decision, err := admit(&account, cmp.Or(j.Plan.Cluster.Get(link.AskTopic), i.Topics[0].Name), question)
+		decision, err := admit(&account, cmp.Or(j.Plan.Cluster.Get(link.AskTopic), i.Request.Topics[0].Name), question)
 		n := view.Notice{Level: view.OK, Title: "Allowed", Text: markKeys(decision.Sentence)}
 		switch {
 		case err != nil:
@@ -78,14 +78,14 @@ func invalidBecause(err error) view.Notice {
 // it looks at if none is given: an hour after the record expires.
 func (j *job) whyExpired(i *answer.Instance) (_ view.Notice, defaultAt string) {
 	const notTime = "“%s” is not a time. Enter a value such as 3d 4h."
-	topic, text := cmp.Or(j.Plan.Cluster.Get(link.WhyTopic), i.Topics[0].Name), cmp.Or(j.Plan.Cluster.Get(link.WhyRecord), "0")
+	topic, text := cmp.Or(j.Plan.Cluster.Get(link.WhyTopic), i.Request.Topics[0].Name), cmp.Or(j.Plan.Cluster.Get(link.WhyRecord), "0")
 	written, err := units.ParseMillis(text)
 	if err != nil {
 		return invalid(notTime, view.Clip(text)), "?"
 	}
 	at := written + units.Hour
-	if n := slices.IndexFunc(i.Topics, func(t provider.Topic) bool { return t.Name == topic }); n >= 0 {
-		if scenario, err := core.NewScenario(i.Input(n)); err == nil {
+	if n := slices.IndexFunc(i.Request.Topics, func(t provider.Topic) bool { return t.Name == topic }); n >= 0 {
+		if scenario, err := core.NewScenario(i.Request.Input(n)); err == nil {
 			at += min(max(scenario.Log().RetentionMs, 0), scenario.Horizon())
 		}
 	}

@@ -23,7 +23,7 @@ func (p *Page) Commands(name string, commands ...string) any {
 		return nil
 	}
 	text, status := strings.Join(commands, "\n"), ""
-	if p.copied.text == text && p.copied.revision == p.Revision {
+	if p.copied.text == text && p.copied.revision == p.Store.Revision {
 		if status = "Copied."; !p.copied.ok {
 			status = "The browser blocked copying. Select the text instead."
 		}
@@ -56,7 +56,7 @@ func drawCommands(commands []string) Node {
 
 func (p *Page) handleCommand(e Event) bool {
 	if e.Act == actCopyCommand {
-		browser.Copy(e.Value, func(ok bool) { p.Dispatch(func() { p.copied = copyStatus{e.Value, ok, p.Revision} }) })
+		browser.Copy(e.Value, func(ok bool) { p.Dispatch(func() { p.copied = copyStatus{e.Value, ok, p.Store.Revision} }) })
 	}
 	return e.Act == actCopyCommand
 }

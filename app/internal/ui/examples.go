@@ -15,7 +15,7 @@ func (p *Page) ExampleLinks(examples []store.Example) Node {
 	current := ""
 	for _, e := range examples {
 		fragment := e.Link()
-		if p.ShowsExample(e) {
+		if p.Store.ShowsExample(e) {
 			current = fragment
 		}
 		links = append(links, El("a", Attrs{"href", "#" + fragment, "data-link", "#" + fragment, "aria-current", If(current == fragment, "true")}, e.Name))

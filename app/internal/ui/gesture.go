@@ -38,9 +38,11 @@ func (g *gesture) restart(w view.Window) {
 	g.window = w
 }
 
-func (t *Timeline) onChart(at browser.Point) bool { return at.Y < t.page.Drawn.Detail.Height }
+func (t *Timeline) onChart(at browser.Point) bool { return at.Y < t.page.Store.Drawn.Detail.Height }
 
-func (t *Timeline) moveCursorTo(at browser.Point) { t.page.MoveCursor(t.page.Window().At(at.X)) }
+func (t *Timeline) moveCursorTo(at browser.Point) {
+	t.page.Store.MoveCursor(t.page.Store.Window().At(at.X))
+}
 
 func (t *Timeline) onDown(ctx app.Context, e app.Event) {
 	g := &t.gesture
@@ -53,7 +55,7 @@ func (t *Timeline) onDown(ctx app.Context, e app.Event) {
 	at := browser.PointIn(ctx.JSSrc(), e)
 	browser.CapturePointer(ctx.JSSrc(), e)
 	g.pointers = append(g.pointers, pointer{id: e.Get("pointerId").Int(), now: at})
-	g.restart(t.page.Window())
+	g.restart(t.page.Store.Window())
 	if len(g.pointers) == 1 {
 		g.moved, g.pans = false, !t.onChart(at) || e.Get("shiftKey").Bool()
 		if !g.pans && e.Get("pointerType").String() != "touch" {
@@ -69,7 +71,7 @@ func (t *Timeline) onMove(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	p, until := &g.pointers[i], t.page.Drawn.Until
+	p, until := &g.pointers[i], t.page.Store.Drawn.Until
 	p.now = browser.PointIn(ctx.JSSrc(), e)
 	g.moved = g.moved || math.Hypot((p.now.X-p.start.X)*p.now.Width, p.now.Y-p.start.Y) >= 4
 	switch {
@@ -78,9 +80,9 @@ func (t *Timeline) onMove(ctx app.Context, e app.Event) {
 		a, b := g.pointers[0], g.pointers[1]
 		factor := max(math.Abs(a.start.X-b.start.X), 0.02) / max(math.Abs(a.now.X-b.now.X), 0.02)
 		from, to := (a.start.X+b.start.X)/2, (a.now.X+b.now.X)/2
-		t.page.SetWindow(g.window.Zoom(g.window.At(from), factor, until).Move(from-to, until))
+		t.page.Store.SetWindow(g.window.Zoom(g.window.At(from), factor, until).Move(from-to, until))
 	case g.pans:
-		t.page.SetWindow(g.window.Move(p.start.X-p.now.X, until))
+		t.page.Store.SetWindow(g.window.Move(p.start.X-p.now.X, until))
 	default:
 		t.moveCursorTo(p.now)
 	}
@@ -96,12 +98,12 @@ func (t *Timeline) onUp(_ app.Context, e app.Event) {
 		t.click(g.pointers[i].now)
 	}
 	g.pointers = slices.Delete(g.pointers, i, i+1)
-	g.restart(t.page.Window())
+	g.restart(t.page.Store.Window())
 }
 
 // click leads to the setting behind an event's label, or moves the cursor.
 func (t *Timeline) click(at browser.Point) {
-	d := t.page.Drawn
+	d := t.page.Store.Drawn
 	if !t.onChart(at) {
 		return
 	}
@@ -126,11 +128,11 @@ func (t *Timeline) onWheel(ctx app.Context, e app.Event) {
 	if e.Get("deltaMode").Int() == 1 { // lines
 		x, y = x*16, y*16
 	}
-	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Window(), t.page.Drawn.Until
+	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Store.Window(), t.page.Store.Drawn.Until
 	if zooms {
-		t.page.SetWindow(w.Zoom(w.At(at.X), math.Exp(max(-1, min(y/180, 1))), until))
+		t.page.Store.SetWindow(w.Zoom(w.At(at.X), math.Exp(max(-1, min(y/180, 1))), until))
 	} else {
-		t.page.SetWindow(w.Move(x/at.Width, until))
+		t.page.Store.SetWindow(w.Move(x/at.Width, until))
 	}
 }
 
@@ -140,6 +142,6 @@ func (t *Timeline) onOverview(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Drawn.Until
-	t.page.SetWindow(t.page.Window().Around(view.Window{To: until}.At(at.X), until))
+	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Store.Drawn.Until
+	t.page.Store.SetWindow(t.page.Store.Window().Around(view.Window{To: until}.At(at.X), until))
 }

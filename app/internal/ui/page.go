@@ -49,7 +49,7 @@ const (
 
 // Page is what a view works with: the store, and the state of the widgets.
 type Page struct {
-	*store.Store
+	Store    *store.Store
 	Embed    *link.Embed // nil unless the page is in an iframe
 	AtStart  bool        // the start page is shown in place of a view
 	Timeline Timeline
@@ -274,7 +274,7 @@ func (p *Page) HasForm() bool {
 	if p.Embed != nil && slices.ContainsFunc(link.ViewParts, p.Embed.Has) {
 		return p.Embed.Has(link.PartInputs)
 	}
-	return p.Embed == nil || p.Embed.Has(link.PartForm) || p.ViewName() != link.PartitionView && !p.Embed.IsTiered()
+	return p.Embed == nil || p.Embed.Has(link.PartForm) || p.Store.ViewName() != link.PartitionView && !p.Embed.IsTiered()
 }
 
 // Handle reacts to the events of the shared widgets.

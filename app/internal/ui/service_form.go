@@ -14,22 +14,22 @@ import (
 var mainOptions = []string{"storage", "edition", view.MaxDiskKey}
 
 func (p *Page) serviceField() Node {
-	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(p.Text(link.Service), view.HasKafkasLog), Text: p.Text(link.Service)})
+	return Cell(view.Field{Key: link.Service, Label: "Runs on", Choices: view.ServiceChoices(p.Store.Text(link.Service), view.HasKafkasLog), Text: p.Store.Text(link.Service)})
 }
 
 // serviceFields draws the selected service with its plan and its main options, and returns the fields of the others. Without a service,
 // its menu is among the other settings.
 func (p *Page) serviceFields() (main any, others []Node) {
-	if p.Text(link.Service) == "" || p.Embed != nil { // the caption of an embed names the options
+	if p.Store.Text(link.Service) == "" || p.Embed != nil { // the caption of an embed names the options
 		return nil, nil
 	}
-	service := view.ServiceOf(p.Options)
+	service := view.ServiceOf(p.Store.Options)
 	var plan any
 	if len(service.Plans) > 1 {
 		plan = Cell(view.Field{ID: view.FieldID(link.Plan), Key: link.Plan, Label: "Service plan", Choices: service.Plans, Text: service.Plan})
 	}
 	var options []Node
-	for _, f := range p.OptionFields(p.edited) {
+	for _, f := range p.Store.OptionFields(p.edited) {
 		if slices.Contains(p.triedRows, f.Key) { // it has a row with both columns
 			continue
 		}
@@ -62,21 +62,21 @@ func (p *Page) withAssumedValue(f view.Field) view.Field {
 // leadingBrief returns the brief of the headline, which may assume another edition for what is tried than for today.
 func (p *Page) leadingBrief() *view.Brief {
 	var rejection *view.Brief
-	if log := p.Shown(view.LogPanel).Data; log != nil && log.Try != nil && p.ValidTry() != "" {
+	if log := p.Store.Shown(view.LogPanel).Data; log != nil && log.Try != nil && p.Store.ValidTry() != "" {
 		rejection = log.Try.Rejection
 	}
-	return cmp.Or(rejection, p.ShownItem(view.BriefPanel, view.TryItem).Data, p.Shown(view.BriefPanel).Data, &view.Brief{})
+	return cmp.Or(rejection, p.Store.ShownItem(view.BriefPanel, view.TryItem).Data, p.Store.Shown(view.BriefPanel).Data, &view.Brief{})
 }
 
 // HandleService reacts to the choice of a service or of its plan.
 func (p *Page) HandleService(e Event) bool {
 	switch {
 	case e.Act == view.ActRunOn:
-		p.RunOn(e.Key, e.Value)
+		p.Store.RunOn(e.Key, e.Value)
 	case e.Act == ActInput && e.Key == link.Service:
-		p.RunOn(e.Value, "")
+		p.Store.RunOn(e.Value, "")
 	case e.Act == ActInput && e.Key == link.Plan:
-		p.RunOn(p.Text(link.Service), e.Value)
+		p.Store.RunOn(p.Store.Text(link.Service), e.Value)
 	default:
 		return false
 	}

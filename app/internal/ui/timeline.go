@@ -48,7 +48,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 		return El("section.block.to-come", Attrs{"aria-busy", "true"})
 	}
 	d := data.Timeline
-	t.page.Drawn = d
+	t.page.Store.Drawn = d
 	segments := &view.Segments{}
 	if data.Segments != nil {
 		segments = data.Segments
@@ -68,7 +68,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 	}
 	return El("section.block#timeline", Attrs{"aria-label", "Disk usage over time"}, head, data.Controls,
 		El("figure",
-			El("div.drawings", Attrs{"class", If(data.Stale || !t.page.IsValid(), "stale")}, overview, El("div#chart", Chart(d.Detail))),
+			El("div.drawings", Attrs{"class", If(data.Stale || !t.page.Store.IsValid(), "stale")}, overview, El("div#chart", Chart(d.Detail))),
 			El("div.film", Chart(segments.Chart)),
 			data.Overlay,
 			t.cursor(d, segments)),
@@ -80,8 +80,8 @@ func (t *Timeline) Render(data TimelineData) Node {
 
 // At returns the time of the cursor. It is ahead of the engine's response while the user drags.
 func (t *Timeline) At() view.Millis {
-	w := t.page.Window()
-	switch at := t.page.Cursor; {
+	w := t.page.Store.Window()
+	switch at := t.page.Store.Cursor; {
 	case w.From <= at && at <= w.To:
 		return at
 	case t.data.Cursor != nil:
@@ -124,22 +124,22 @@ func (t *Timeline) handle(e Event) bool {
 	number, _ := strconv.ParseFloat(e.Value, 64)
 	switch {
 	case e.Act == actRange:
-		p.SetPreset(e.Value)
+		p.Store.SetPreset(e.Value)
 	case e.Act == actZoom:
-		p.Cursor = t.At()
-		p.SetWindow(p.Window().Zoom(p.Cursor, number, p.Drawn.Until))
+		p.Store.Cursor = t.At()
+		p.Store.SetWindow(p.Store.Window().Zoom(p.Store.Cursor, number, p.Store.Drawn.Until))
 	case e.Act == actPan:
-		p.SetWindow(p.Window().Move(number, p.Drawn.Until))
+		p.Store.SetWindow(p.Store.Window().Move(number, p.Store.Drawn.Until))
 	case e.Act == actStep:
-		t.step(int(number), p.MoveCursor)
+		t.step(int(number), p.Store.MoveCursor)
 	case e.Act == actPeak:
-		p.MoveCursor(p.Drawn.PeakAt)
+		p.Store.MoveCursor(p.Store.Drawn.PeakAt)
 	case e.Act == actPlay:
 		t.togglePlay()
 	case e.Key != sliderID:
 		return false
 	case e.Act == ActInput:
-		p.MoveCursor(view.Millis(number))
+		p.Store.MoveCursor(view.Millis(number))
 	case e.Act == ActKey && e.DOM.Get("key").String() == " ":
 		e.DOM.PreventDefault()
 		t.togglePlay()
@@ -156,9 +156,9 @@ func (t *Timeline) handle(e Event) bool {
 // step finds the event that is n events from the cursor. Presses add up while it is searched for.
 func (t *Timeline) step(n int, found func(view.Millis)) {
 	t.steps += n
-	r := t.page.Request()
+	r := t.page.Store.Request()
 	r.Cursor, r.Index = t.At(), int64(t.steps)
-	t.page.Ask(view.EventPanel, r, func(at *view.Millis) {
+	t.page.Store.Ask(view.EventPanel, r, func(at *view.Millis) {
 		t.steps = 0
 		found(*at)
 	})
@@ -169,8 +169,8 @@ func (t *Timeline) togglePlay() {
 		t.page.Announce(".readout")
 		return
 	}
-	if w := t.page.Window(); t.At() >= w.To {
-		t.page.MoveCursor(w.From)
+	if w := t.page.Store.Window(); t.At() >= w.To {
+		t.page.Store.MoveCursor(w.From)
 	}
 	t.play(time.Now())
 }
@@ -184,9 +184,9 @@ func (t *Timeline) play(last time.Time) {
 	const duration, frame = 20 * time.Second, 25 * time.Millisecond
 	p := t.page
 	advance := func(to view.Millis) {
-		end := p.Window().To
+		end := p.Store.Window().To
 		if t.playing = t.playing && to > t.At(); t.playing {
-			p.MoveCursor(min(to, end))
+			p.Store.MoveCursor(min(to, end))
 			t.playing = to < end
 			t.play(time.Now())
 		}
@@ -200,7 +200,7 @@ func (t *Timeline) play(last time.Time) {
 		return
 	}
 	p.Debounce(actPlay, frame, func() {
-		w := p.Window()
+		w := p.Store.Window()
 		advance(t.At() + max(1, view.Millis(float64(w.To-w.From)*min(time.Since(last), 4*frame).Seconds()/duration.Seconds())))
 	})
 }

@@ -137,7 +137,7 @@ func leadFigures(figures []view.Figure) Node { return Figures(figures, true) }
 
 // NoticeList draws the store's notices, followed by more.
 func (p *Page) NoticeList(more ...view.Notice) Node {
-	notices := append(p.NoticesBeside(p.HasForm()), more...)
+	notices := append(p.Store.NoticesBeside(p.HasForm()), more...)
 	for i := range notices {
 		notices[i].Actions = p.Usable(notices[i].Actions)
 	}

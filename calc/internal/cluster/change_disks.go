@@ -47,12 +47,12 @@ func (l *loader) keepDisks(o brokerOverrides) {
 		return
 	}
 	dirsOf := map[int32][]placement.DirSpec{}
-	for _, b := range today.Resized(max(len(l.Brokers), len(today.Brokers))).Brokers {
+	for _, b := range today.Resized(max(len(l.Description.Brokers), len(today.Brokers))).Brokers {
 		dirsOf[b.ID] = b.Dirs
 	}
 	isCounted := o.counted || o.dirs == nil && o.volumes > 0
-	for i := range l.Brokers {
-		b := &l.Brokers[i]
+	for i := range l.Description.Brokers {
+		b := &l.Description.Brokers[i]
 		old := dirsOf[b.ID]
 		b.Dirs = slices.Clone(b.Dirs)
 		for k, dir := range b.Dirs {
@@ -68,9 +68,9 @@ func (l *loader) keepDisks(o brokerOverrides) {
 				size = old[same].Size
 			}
 			b.Dirs[k].Size = size
-			delete(l.dirSizes, dir.Path)
-			l.assumesNewDisk = l.assumesNewDisk || same < 0 && !isRenamed(old, b) && !l.realCluster.isDown(b.ID)
-			l.keepsSizes = l.keepsSizes || size != dir.Size
+			delete(l.Description.dirSizes, dir.Path)
+			l.Description.assumesNewDisk = l.Description.assumesNewDisk || same < 0 && !isRenamed(old, b) && !l.Description.realCluster.isDown(b.ID)
+			l.Description.keepsSizes = l.Description.keepsSizes || size != dir.Size
 		}
 	}
 }

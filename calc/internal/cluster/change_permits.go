@@ -51,12 +51,12 @@ func (p *Permits) openLedger() {
 
 // addRoom tells the balanced placement how full the log directories are today, so that it plans what the export permits.
 func (l *loader) addRoom() {
-	today := l.realCluster.today
+	today := l.Description.realCluster.today
 	if today == nil {
 		return
 	}
 	today.Crowded, today.Free = map[usage.DirID]bool{}, map[usage.DirID]units.Bytes{}
-	p := &Permits{run: &runner{d: l.Description}, realCluster: &l.realCluster}
+	p := &Permits{run: &runner{d: l.Description}, realCluster: &l.Description.realCluster}
 	p.openLedger()
 	for _, b := range p.ledger.Brokers {
 		for _, d := range b.Dirs {

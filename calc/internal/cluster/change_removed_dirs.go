@@ -18,8 +18,8 @@ func EmptiedDirs(d *Description) []string { return d.emptiedDirs }
 
 // eachKeepsOneOf reports whether every broker has one of some paths. Otherwise they are misspelled, or those of other brokers.
 func (l *loader) eachKeepsOneOf(paths []string) bool {
-	for i := range l.Brokers {
-		if b := &l.Brokers[i]; !slices.ContainsFunc(paths, func(path string) bool { return hasDir(b, path) }) {
+	for i := range l.Description.Brokers {
+		if b := &l.Description.Brokers[i]; !slices.ContainsFunc(paths, func(path string) bool { return hasDir(b, path) }) {
 			return false
 		}
 	}
@@ -28,14 +28,14 @@ func (l *loader) eachKeepsOneOf(paths []string) bool {
 
 // emptyRemovedDirs moves the replicas of a removed log directory, and asks for the balanced placement.
 func (l *loader) emptyRemovedDirs() {
-	for i := range l.Brokers {
-		b := &l.Brokers[i]
+	for i := range l.Description.Brokers {
+		b := &l.Description.Brokers[i]
 		b.Cordoned = slices.DeleteFunc(slices.Clone(b.Cordoned), func(path string) bool { return !hasDir(b, path) })
 	}
-	index := l.brokerIndex()
+	index := l.Description.brokerIndex()
 	stored := map[usage.DirID]units.Bytes{}
 	var homeless []homelessReplica
-	for _, t := range l.Topics {
+	for _, t := range l.Description.Topics {
 		for n, paths := range t.Dirs {
 			var size units.Bytes
 			if n < len(t.Present) {
@@ -45,18 +45,18 @@ func (l *loader) emptyRemovedDirs() {
 				if path == "" {
 					continue
 				}
-				b := &l.Brokers[index[t.Assignment[n][k]]]
+				b := &l.Description.Brokers[index[t.Assignment[n][k]]]
 				if hasDir(b, path) {
 					id := usage.DirID{Broker: b.ID, Path: path}
 					stored[id] = intmath.Add(stored[id], size)
 					continue
 				}
-				paths[k], l.balanced = "", true
+				paths[k], l.Description.balanced = "", true
 				if size > 0 {
 					homeless = append(homeless, homelessReplica{b, size, &paths[k]})
 				}
-				if !slices.Contains(l.emptiedDirs, path) {
-					l.emptiedDirs = append(l.emptiedDirs, path)
+				if !slices.Contains(l.Description.emptiedDirs, path) {
+					l.Description.emptiedDirs = append(l.Description.emptiedDirs, path)
 				}
 			}
 		}

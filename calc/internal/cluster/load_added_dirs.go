@@ -24,7 +24,7 @@ func (l *loader) scheduleAddedDir() {
 	}
 	var steps []Change
 	dir, err := parseAddedDir(l.Edits.AddDir)
-	for _, b := range l.Brokers {
+	for _, b := range l.Description.Brokers {
 		own := dir
 		if own.Size == 0 && len(b.Dirs) > 0 {
 			own.Size = b.Dirs[len(b.Dirs)-1].Size
@@ -32,7 +32,7 @@ func (l *loader) scheduleAddedDir() {
 		if err == nil && hasDir(&b, dir.Path) {
 			err = &units.FieldError{Problem: fmt.Sprintf("is already a log directory of broker %d", b.ID), Hint: "use another path"}
 		}
-		if !slices.Contains(l.realCluster.down(), b.ID) {
+		if !slices.Contains(l.Description.realCluster.down(), b.ID) {
 			steps = append(steps, Change{Do: placement.AddDir{Broker: b.ID, Dir: own}})
 		}
 	}
@@ -40,14 +40,14 @@ func (l *loader) scheduleAddedDir() {
 		l.reject("", err.At(AddDirKey, l.Edits.AddDir))
 		return
 	}
-	if !l.balanced {
+	if !l.Description.balanced {
 		l.createAfter(steps)
 		return
 	}
-	l.Brokers = slices.Clone(l.Brokers)
+	l.Description.Brokers = slices.Clone(l.Description.Brokers)
 	for _, step := range steps {
 		add := step.Do.(placement.AddDir)
-		b := &l.Brokers[slices.IndexFunc(l.Brokers, func(b placement.BrokerSpec) bool { return b.ID == add.Broker })]
+		b := &l.Description.Brokers[slices.IndexFunc(l.Description.Brokers, func(b placement.BrokerSpec) bool { return b.ID == add.Broker })]
 		b.Dirs = append(slices.Clip(b.Dirs), add.Dir)
 	}
 }
@@ -67,28 +67,28 @@ func (l *loader) sizeAddedDirs() {
 		}
 		return dir
 	}
-	l.Changes = slices.Clone(l.Changes)
-	for i, c := range l.Changes {
+	l.Description.Changes = slices.Clone(l.Description.Changes)
+	for i, c := range l.Description.Changes {
 		switch do := c.Do.(type) {
 		case placement.AddDir:
 			do.Dir = sized(do.Dir)
-			l.Changes[i].Do = do
+			l.Description.Changes[i].Do = do
 		case placement.AddBroker:
 			do.Broker.Dirs = convert(do.Broker.Dirs, sized)
-			l.Changes[i].Do = do
+			l.Description.Changes[i].Do = do
 		}
 	}
 	if isAssumed {
-		l.assume("size", smallest.ShortText(), "A step adds a log directory without a size, so it is as large as the smallest one.")
+		l.Description.assume("size", smallest.ShortText(), "A step adds a log directory without a size, so it is as large as the smallest one.")
 	}
 }
 
 // scheduleLater starts the steps with the creation of [Edits.Later].
 func (l *loader) scheduleLater() {
-	hasChoice := slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) > 1 })
+	hasChoice := slices.ContainsFunc(l.Description.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) > 1 })
 	if l.Edits.Later != nil && hasChoice && !l.incomplete {
 		l.Edits.created = l.Edits.Later
-		l.countsCreated = true
+		l.Description.countsCreated = true
 		l.createAfter(nil)
 	}
 }
@@ -111,13 +111,13 @@ func CreatedOnly(d *Description) *Description {
 
 // createAfter starts the steps with some others, and then with the creation of the new topics.
 func (l *loader) createAfter(steps []Change) {
-	for i := range l.Topics {
-		if t := &l.Topics[i]; slices.Contains(l.Edits.created, t.Name) {
+	for i := range l.Description.Topics {
+		if t := &l.Description.Topics[i]; slices.Contains(l.Edits.created, t.Name) {
 			steps = append(steps, Change{Do: Create{Topic: *t}})
 		}
 	}
-	l.Topics = slices.DeleteFunc(l.Topics, func(t Topic) bool { return slices.Contains(l.Edits.created, t.Name) })
-	l.Changes = append(steps, l.Changes...)
+	l.Description.Topics = slices.DeleteFunc(l.Description.Topics, func(t Topic) bool { return slices.Contains(l.Edits.created, t.Name) })
+	l.Description.Changes = append(steps, l.Description.Changes...)
 }
 
 // firstAddedDirs returns the number of steps that add a log directory before anything else happens.
@@ -141,10 +141,10 @@ func (r *runner) addedLater(t *Topic) int {
 // createAdded creates the partitions of [runner.addedLater], and reports whether it could.
 func (p *layout) createAdded() bool {
 	before := slices.Clone(p.cluster.Dirs())
-	for i, spec := range p.specs {
-		if n := p.addedLater(p.topics[i]); n > 0 {
+	for i, spec := range p.runner.specs {
+		if n := p.runner.addedLater(p.topics[i]); n > 0 {
 			if err := p.cluster.Apply(placement.AddPartitions{Topic: spec.Name, Partitions: spec.Partitions[len(spec.Partitions)-n:]}); err != nil {
-				p.problem(p.topics[i].Place, "%v", err)
+				p.runner.problem(p.topics[i].Place, "%v", err)
 				return false
 			}
 		}
@@ -188,7 +188,7 @@ type PathCount struct {
 // noteCreated counts the replicas that a step has created, for [NewReplicas].
 func (p *layout) noteCreated(before []placement.Directory) {
 	for i, d := range p.cluster.Dirs() {
-		if p.d.countsCreated || slices.ContainsFunc(p.addedDirs, func(add placement.AddDir) bool { return add.Broker == d.Broker }) {
+		if p.runner.d.countsCreated || slices.ContainsFunc(p.addedDirs, func(add placement.AddDir) bool { return add.Broker == d.Broker }) {
 			p.created[i] += d.Replicas - before[i].Replicas
 		}
 	}
@@ -200,7 +200,7 @@ func NewReplicasOf(r *Result) (n NewReplicas) {
 	for _, add := range r.layout.addedDirs {
 		added[add.Broker] = append(added[add.Broker], add.Dir.Path)
 	}
-	if r.layout.d.countsCreated {
+	if r.layout.runner.d.countsCreated {
 		for _, d := range r.Dirs {
 			added[d.Broker] = []string{}
 		}

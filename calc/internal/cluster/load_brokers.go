@@ -104,8 +104,8 @@ func (l *loader) parseBrokerOverrides(settings []core.Pair) (o brokerOverrides) 
 			o.removal = &p
 		case "placement":
 			var err error
-			l.hasPlacement = true
-			if l.balanced, err = parsePlacement(p.Value); err != nil {
+			l.Description.hasPlacement = true
+			if l.Description.balanced, err = parsePlacement(p.Value); err != nil {
 				l.reject("", core.Problems(err)[0].At(p.Key, p.Value))
 			}
 		}
@@ -140,7 +140,7 @@ func CountedDir(i int) string {
 }
 
 func (l *loader) parseLogDirs(p core.Pair, at Place) []string {
-	dirs, err := placement.ParseLogDirs(cmp.Or(l.Version, units.V4_3), &p.Value, nil, "")
+	dirs, err := placement.ParseLogDirs(cmp.Or(l.Description.Version, units.V4_3), &p.Value, nil, "")
 	if err != nil {
 		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Key, err), Setting: p.Key})
 	}
@@ -209,13 +209,13 @@ func (l *loader) defineBrokers(settings []core.Pair) {
 
 // hasListedDirs reports whether the files show the log directories of all brokers, and the replicas in them.
 func (l *loader) hasListedDirs() bool {
-	lacksDirs := slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) == 0 })
-	return !lacksDirs && len(l.brokerPlaces) == 0 && slices.ContainsFunc(l.Topics, func(t Topic) bool { return t.Dirs != nil })
+	lacksDirs := slices.ContainsFunc(l.Description.Brokers, func(b placement.BrokerSpec) bool { return len(b.Dirs) == 0 })
+	return !lacksDirs && len(l.Description.brokerPlaces) == 0 && slices.ContainsFunc(l.Description.Topics, func(t Topic) bool { return t.Dirs != nil })
 }
 
 // hasMeasuredDirs reports whether the brokers are those of a running cluster, with the capacity of their volumes.
 func (l *loader) hasMeasuredDirs() bool {
-	return len(l.brokerPlaces) == 0 && slices.ContainsFunc(l.Brokers, func(b placement.BrokerSpec) bool {
+	return len(l.Description.brokerPlaces) == 0 && slices.ContainsFunc(l.Description.Brokers, func(b placement.BrokerSpec) bool {
 		return len(b.Dirs) > 0 && b.Dirs[0].Size > 0
 	})
 }
@@ -228,17 +228,17 @@ func (l *loader) addConfiguredDirs(described bool) (paths []string) {
 		listed[dir.Broker] = true
 	}
 	open := func(b placement.BrokerSpec) bool { return b.Dirs == nil || !described && !listed[b.ID] }
-	if slices.ContainsFunc(l.Brokers, open) {
+	if slices.ContainsFunc(l.Description.Brokers, open) {
 		paths = l.configuredDirs()
 	}
-	index, used := l.brokerIndex(), false
-	for _, b := range l.Brokers {
+	index, used := l.Description.brokerIndex(), false
+	for _, b := range l.Description.Brokers {
 		if paths == nil || !open(b) || slices.ContainsFunc(b.Dirs, func(d placement.DirSpec) bool { return !slices.Contains(paths, d.Path) }) {
 			continue
 		}
 		if used = true; b.Dirs != nil {
 			for _, path := range paths {
-				l.addDir(index, b.ID, placement.DirSpec{Path: path})
+				l.Description.addDir(index, b.ID, placement.DirSpec{Path: path})
 			}
 		}
 	}

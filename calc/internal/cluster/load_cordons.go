@@ -41,18 +41,18 @@ func CordonsOf(inv *inventory.Inventory, id int32, paths []string) (cordoned []s
 
 // addCordons applies the cordons of the config files. Before Kafka 4.3, one in server.properties has no effect.
 func (l *loader) addCordons() {
-	if slices.ContainsFunc(l.reassignment.removed, func(b placement.BrokerSpec) bool { return l.Inventory.Cordons[b.ID].Value != "" }) {
+	if slices.ContainsFunc(l.Description.reassignment.removed, func(b placement.BrokerSpec) bool { return l.Inventory.Cordons[b.ID].Value != "" }) {
 		l.Use.BrokerKeys = append(l.Use.BrokerKeys, CordonKey) // a removed broker receives nothing
 	}
-	isOld := cmp.Or(l.Version, defaultVersion()) < units.V4_3
-	for i := range l.Brokers {
-		b := &l.Brokers[i]
+	isOld := cmp.Or(l.Description.Version, defaultVersion()) < units.V4_3
+	for i := range l.Description.Brokers {
+		b := &l.Description.Brokers[i]
 		if isOld && l.Inventory.Cordons[b.ID].Level != inventory.DynamicBroker {
 			continue
 		}
 		paths := convert(b.Dirs, func(d placement.DirSpec) string { return d.Path })
 		cordoned, unnamed := CordonsOf(l.Inventory, b.ID, paths)
-		l.realCluster.unnamedCordon = l.realCluster.unnamedCordon || unnamed && !l.scanned
+		l.Description.realCluster.unnamedCordon = l.Description.realCluster.unnamedCordon || unnamed && !l.Description.scanned
 		if len(cordoned) > 0 {
 			b.Cordoned = slices.DeleteFunc(paths, func(path string) bool { return !slices.Contains(cordoned, path) && !slices.Contains(b.Cordoned, path) })
 			l.Use.BrokerKeys = append(l.Use.BrokerKeys, CordonKey)

@@ -99,11 +99,11 @@ func (l *loader) applyDirSizes(o brokerOverrides) {
 	if o.sizes == nil || len(o.sizes) != len(o.dirs) { // the paths are invalid
 		return
 	}
-	l.dirSizes = map[string]units.Bytes{}
+	l.Description.dirSizes = map[string]units.Bytes{}
 	var sum units.Bytes
 	var open []string
 	for i, path := range o.dirs {
-		l.dirSizes[path], sum = o.sizes[i], intmath.Add(sum, o.sizes[i])
+		l.Description.dirSizes[path], sum = o.sizes[i], intmath.Add(sum, o.sizes[i])
 		if o.sizes[i] == 0 {
 			open = append(open, path)
 		}
@@ -114,7 +114,7 @@ func (l *loader) applyDirSizes(o brokerOverrides) {
 		l.warn(inventory.Place{}, "disk is not used, because log.dirs has the size of each log directory; remove those sizes to use it")
 	case o.disk > sum && o.volumes == 0:
 		for _, path := range open {
-			l.dirSizes[path] = (o.disk - sum) / units.Bytes(len(open))
+			l.Description.dirSizes[path] = (o.disk - sum) / units.Bytes(len(open))
 		}
 	}
 	SizeTypedDirs(l.Description)

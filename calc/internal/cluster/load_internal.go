@@ -26,8 +26,8 @@ var internalConfigs = map[string]internalConfig{
 
 // addInternalConfigs gives Kafka's own topics the configs that it creates them with, unless a file has their configs.
 func (l *loader) addInternalConfigs() {
-	for i := range l.Topics {
-		t := &l.Topics[i]
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
 		config, internal := internalConfigs[t.Name]
 		if !internal || t.declared || t.Place.Path != "" {
 			continue

@@ -27,9 +27,9 @@ func NewTopics(d *Description) (names []string) {
 
 // withOwnCount returns the names in settings such as NAME:partitions=12 that no topic has.
 func (l *loader) withOwnCount(settings []core.Pair) (names []string) {
-	seen := make(map[string]bool, len(l.Topics))
-	for i := range l.Topics {
-		seen[l.Topics[i].Name] = true
+	seen := make(map[string]bool, len(l.Description.Topics))
+	for i := range l.Description.Topics {
+		seen[l.Description.Topics[i].Name] = true
 	}
 	for _, p := range settings {
 		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !seen[name] && core.CheckTopicName(name) == nil {
@@ -58,12 +58,12 @@ func (l *loader) typedNew(settings []core.Pair) []string {
 
 // addNewTopics adds empty topics to those that exist.
 func (l *loader) addNewTopics(names []string) {
-	known := l.numbers()
+	known := l.Description.numbers()
 	for _, name := range names {
 		if _, exists := known[name]; exists {
 			continue
 		}
-		t := l.topic(known, name)
+		t := l.Description.topic(known, name)
 		t.Partitions, t.isNew = 1, true
 		if l.Edits.AddDir != "" {
 			l.Edits.created = append(l.Edits.created, name)

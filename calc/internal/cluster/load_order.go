@@ -11,12 +11,12 @@ import (
 // addOrder notes what the input says about the order in which its topics are created.
 // Existing topics precede new ones. They are sorted, so that the order of the input changes no figure.
 func (l *loader) addOrder() {
-	if len(l.Inventory.Topics) == 0 && (!l.Sorted || l.pinned || len(l.Changes) > 0) {
+	if len(l.Inventory.Topics) == 0 && (!l.Sorted || l.Description.pinned || len(l.Description.Changes) > 0) {
 		return // a seed and steps refer to the placement in the listed order
 	}
-	topics := make([]*Topic, len(l.Topics))
+	topics := make([]*Topic, len(l.Description.Topics))
 	for i := range topics {
-		topics[i] = &l.Topics[i]
+		topics[i] = &l.Description.Topics[i]
 	}
 	slices.SortFunc(topics, compareShapes)
 	var located, assigned, added []string
@@ -32,9 +32,9 @@ func (l *loader) addOrder() {
 		}
 	}
 	for _, name := range located { // their order changes nothing, so each is a group
-		l.order = append(l.order, []string{name})
+		l.Description.order = append(l.Description.order, []string{name})
 	}
-	l.order = append(l.order, assigned, added)
+	l.Description.order = append(l.Description.order, assigned, added)
 }
 
 // compareShapes sorts topics by what no fix changes. Their names decide only between topics of the same shape.

@@ -46,7 +46,7 @@ func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 // addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
 func (l *loader) addRealCluster(settings []core.Pair, leaving []int32) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
-	l.realCluster = realCluster{
+	l.Description.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
 		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
 		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
@@ -58,15 +58,15 @@ func (l *loader) addRealCluster(settings []core.Pair, leaving []int32) {
 	}
 	for i := range l.Inventory.Topics {
 		if t := &l.Inventory.Topics[i]; t.Live {
-			l.realCluster.topics[t.Name] = t
+			l.Description.realCluster.topics[t.Name] = t
 			if l.recounts(t) {
-				l.realCluster.recounted = append(l.realCluster.recounted, t.Name)
+				l.Description.realCluster.recounted = append(l.Description.realCluster.recounted, t.Name)
 			}
 		}
 	}
 	l.addRealBrokers()
 	if len(l.Inventory.LogDirs) > 0 && !l.incomplete {
-		l.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
+		l.Description.realCluster.today = &usage.Today{Uncounted: usage.OtherData{}}
 		l.addAbsentBrokers(slices.Concat(NamedRemovals(settings), leaving))
 		l.addObstacles()
 		l.closeEmptiedBrokers()
@@ -94,28 +94,28 @@ func (l *loader) hasFormat(formats ...kafkaconf.Format) bool {
 
 // addRealBrokers notes the IDs, paths and racks. What Kafka has printed outranks a description.
 func (l *loader) addRealBrokers() {
-	brokers := l.realCluster.brokers
+	brokers := l.Description.realCluster.brokers
 	hasIDs := !l.hasFormat(kafkaconf.FormatListing) || l.hasFormat(snapshot.Format, kafkaconf.FormatLogDirs) // ls shows none
 	for _, dir := range l.Inventory.LogDirs {
 		if hasIDs && dir.Broker >= 0 && dir.Error == "" {
 			brokers[dir.Broker] = append(brokers[dir.Broker], placement.DirSpec{Path: dir.Path, Size: dir.Total})
 		}
 	}
-	for _, b := range l.Brokers {
-		if !slices.ContainsFunc(l.brokerPlaces, func(p brokerPlace) bool { return p.named && p.has(b.ID) }) {
+	for _, b := range l.Description.Brokers {
+		if !slices.ContainsFunc(l.Description.brokerPlaces, func(p brokerPlace) bool { return p.named && p.has(b.ID) }) {
 			continue
 		}
 		if brokers[b.ID] == nil {
 			brokers[b.ID] = slices.Clone(b.Dirs)
 		}
 		if b.Racked {
-			l.realCluster.racks[b.ID] = b.Rack
+			l.Description.realCluster.racks[b.ID] = b.Rack
 		}
 	}
 	for _, b := range l.scannedBrokers() {
-		_, described := l.realCluster.racks[b.ID]
+		_, described := l.Description.realCluster.racks[b.ID]
 		if b.Rack != "" || !described && (b.State == snapshot.Running || b.State == snapshot.Unreachable) {
-			l.realCluster.racks[b.ID] = b.Rack
+			l.Description.realCluster.racks[b.ID] = b.Rack
 		}
 	}
 }
@@ -129,8 +129,8 @@ func (l *loader) scannedBrokers() []snapshot.Broker {
 
 // addAbsentBrokers finds the brokers that cannot receive replicas. One that is assigned, but neither listed nor in sync, is down.
 func (l *loader) addAbsentBrokers(removed []int32) {
-	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.realCluster.today
-	for _, t := range l.realCluster.topics {
+	runs, listed, today := map[int32]bool{}, map[int32]bool{}, l.Description.realCluster.today
+	for _, t := range l.Description.realCluster.topics {
 		for n, ids := range t.Replicas {
 			for _, id := range slices.Concat(ids, t.Removing[n]) {
 				runs[id] = runs[id] || !slices.Contains(t.OutOfSync[n], id)
@@ -150,13 +150,13 @@ func (l *loader) addAbsentBrokers(removed []int32) {
 	}
 	for _, b := range l.scannedBrokers() {
 		if b.State == snapshot.Unreachable && !listed[b.ID] {
-			l.realCluster.unreached = append(l.realCluster.unreached, b.ID)
+			l.Description.realCluster.unreached = append(l.Description.realCluster.unreached, b.ID)
 		}
 	}
-	if l.realCluster.unreached != nil {
-		l.warn(inventory.Place{}, "the scan did not reach %s, whose usage is therefore estimated", l.realCluster.unreachedBrokers())
+	if l.Description.realCluster.unreached != nil {
+		l.warn(inventory.Place{}, "the scan did not reach %s, whose usage is therefore estimated", l.Description.realCluster.unreachedBrokers())
 	}
-	index := l.brokerIndex()
+	index := l.Description.brokerIndex()
 	for _, id := range slices.Sorted(maps.Keys(runs)) {
 		switch {
 		case listed[id]:
@@ -164,7 +164,7 @@ func (l *loader) addAbsentBrokers(removed []int32) {
 			today.Closed = append(today.Closed, id)
 		default:
 			today.Down = append(today.Down, id)
-			l.broker(index, id)
+			l.Description.broker(index, id)
 			if !slices.Contains(removed, id) {
 				l.warn(inventory.Place{}, "broker %d is down; placement=kafka assumes that it returns, and placement=balanced replaces it", id)
 			}
@@ -196,26 +196,26 @@ func logsIn(sizes []inventory.Size) listedLogs {
 
 // addObstacles finds the partitions that must stay. Without any replica list, nothing is exported, so the figure may move all.
 func (l *loader) addObstacles() {
-	today, hasLists, scanned := l.realCluster.today, l.realCluster.hasLists(), l.hasFormat(snapshot.Format)
+	today, hasLists, scanned := l.Description.realCluster.today, l.Description.realCluster.hasLists(), l.hasFormat(snapshot.Format)
 	if !scanned && !slices.ContainsFunc(l.Inventory.LogDirs, func(d inventory.LogDir) bool { return d.Total > 0 }) {
-		l.realCluster.listedTopics = len(l.logs)
+		l.Description.realCluster.listedTopics = len(l.logs)
 	}
-	for i := range l.Topics {
-		t := &l.Topics[i]
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
 		logs, sized := l.logs[t.Name]
 		stray := t.isStray()
 		for n, ids := range t.Assignment {
 			p := placement.Partition{Topic: t.Name, Number: int32(n)}
-			facts, lags := l.realCluster.factsOf(p, logs[p.Number], scanned)
+			facts, lags := l.Description.realCluster.factsOf(p, logs[p.Number], scanned)
 			switch obstacle := facts.Obstacle(); {
 			case !hasLists || stray:
 			case obstacle != permit.None:
-				l.realCluster.obstacles[p] = obstacle
+				l.Description.realCluster.obstacles[p] = obstacle
 			case lags && today.Down == nil:
-				l.realCluster.lagging[p] = true
+				l.Description.realCluster.lagging[p] = true
 			}
 			sized = sized || !facts.Served
-			if l.realCluster.obstacleOf(p) != permit.None || l.realCluster.lagging[p] || stray || today.Down == nil && !p.Movable() {
+			if l.Description.realCluster.obstacleOf(p) != permit.None || l.Description.realCluster.lagging[p] || stray || today.Down == nil && !p.Movable() {
 				today.Staying = append(today.Staying, p)
 			}
 			for _, s := range logs[p.Number] {
@@ -224,8 +224,8 @@ func (l *loader) addObstacles() {
 				}
 			}
 		}
-		if !sized && !scanned && hasLists && l.realCluster.topics[t.Name] != nil && today.Closed == nil {
-			l.realCluster.partial = true
+		if !sized && !scanned && hasLists && l.Description.realCluster.topics[t.Name] != nil && today.Closed == nil {
+			l.Description.realCluster.partial = true
 		}
 	}
 }

@@ -12,12 +12,12 @@ import (
 
 // addReportedRacks takes the racks from the brokers' configs, if all running brokers report one, or all report that they have none.
 func (l *loader) addReportedRacks() {
-	v, reported := &l.realCluster, ReportedRacks(l.Inventory)
-	if len(reported) == 0 || len(l.Brokers) == 0 {
+	v, reported := &l.Description.realCluster, ReportedRacks(l.Inventory)
+	if len(reported) == 0 || len(l.Description.Brokers) == 0 {
 		return
 	}
 	racks, racked := map[int32]string{}, 0
-	for _, b := range l.Brokers {
+	for _, b := range l.Description.Brokers {
 		if rack, isReported := reported[b.ID]; isReported {
 			racks[b.ID], racked = rack, racked+min(len(rack), 1)
 		} else if !v.isDown(b.ID) {
@@ -27,7 +27,7 @@ func (l *loader) addReportedRacks() {
 	if racked != 0 && racked != len(racks) {
 		return
 	}
-	if !v.knowsRacksOf(l.Brokers) { // a snapshot or a description comes first
+	if !v.knowsRacksOf(l.Description.Brokers) { // a snapshot or a description comes first
 		v.racks = racks
 	}
 	if maps.Equal(v.racks, racks) {
@@ -37,19 +37,19 @@ func (l *loader) addReportedRacks() {
 
 // applyRealRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
 func (l *loader) applyRealRacks() {
-	names := slices.Compact(slices.Sorted(maps.Values(l.realCluster.racks)))
+	names := slices.Compact(slices.Sorted(maps.Values(l.Description.realCluster.racks)))
 	typed, _ := parseCount(valueOf(l.Use.Overrides, "racks"))
-	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.realCluster.knowsRacksOf(l.Brokers) {
+	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.Description.realCluster.knowsRacksOf(l.Description.Brokers) {
 		return
 	}
-	if l.realCluster.today != nil {
-		l.realCluster.today.KnowsRacks = true
+	if l.Description.realCluster.today != nil {
+		l.Description.realCluster.today.KnowsRacks = true
 	}
-	for i := range l.Brokers {
-		b := &l.Brokers[i]
-		rack, known := l.realCluster.racks[b.ID]
+	for i := range l.Description.Brokers {
+		b := &l.Description.Brokers[i]
+		rack, known := l.Description.realCluster.racks[b.ID]
 		if !known {
-			rack = l.realCluster.likelyRack(b.ID, names)
+			rack = l.Description.realCluster.likelyRack(b.ID, names)
 		}
 		b.Rack, b.Racked = rack, rack != ""
 	}

@@ -46,17 +46,17 @@ func (r *reassignment) undo(w *usage.Workload) *usage.Workload {
 // setReplication changes the replication factor of an existing topic. [loader.reassignReplicas] then changes its assignment.
 func (l *loader) setReplication(t *Topic, count int) {
 	if slices.ContainsFunc(t.Assignment, func(ids []int32) bool { return len(ids) != count }) {
-		if l.reassignment.factors == nil {
-			l.reassignment.factors = map[string]int{}
+		if l.Description.reassignment.factors == nil {
+			l.Description.reassignment.factors = map[string]int{}
 		}
-		l.reassignment.factors[t.Name] = max(t.Replication, 1)
+		l.Description.reassignment.factors[t.Name] = max(t.Replication, 1)
 	}
 	t.Replication, t.unset.replication = count, false
 }
 
 // restoreAssignment gives a topic without a measured size the replicas of the baseline, which a typed replication factor has dropped.
 func (l *loader) restoreAssignment(t *Topic) {
-	if l.Baseline == nil || t.Assignment != nil || t.Replication > len(l.Brokers) {
+	if l.Baseline == nil || t.Assignment != nil || t.Replication > len(l.Description.Brokers) {
 		return
 	}
 	if past := l.Baseline.of(t); past != nil && len(past.Assignment) == t.Partitions && past.Replication != t.Replication {
@@ -69,25 +69,25 @@ func (l *loader) restoreAssignment(t *Topic) {
 // reassignReplicas notes which replicas stay, and plans the others for the measured sizes, so that the description is valid. A
 // simulation plans them again for its peaks.
 func (l *loader) reassignReplicas() {
-	r, index, removed := &l.reassignment, l.brokerIndex(), RemovedBrokers(l.Description)
+	r, index, removed := &l.Description.reassignment, l.Description.brokerIndex(), RemovedBrokers(l.Description)
 	isUnknown := func(id int32) bool {
 		_, remains := index[id]
 		return !remains && !slices.Contains(removed, id)
 	}
 	var unassigned []string
-	for i := range l.Topics {
-		t := &l.Topics[i]
-		if l.restoreAssignment(t); t.Assignment == nil || !r.affects(t.Name) || l.partial {
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
+		if l.restoreAssignment(t); t.Assignment == nil || !r.affects(t.Name) || l.Description.partial {
 			continue
 		}
 		kept := convert(t.Assignment, func(ids []int32) []int32 {
 			if r.factors[t.Name] > 0 {
 				return keptOf(ids, t.Replication, removed)
 			}
-			return keptOf(ids, min(len(ids), len(l.Brokers)), removed)
+			return keptOf(ids, min(len(ids), len(l.Description.Brokers)), removed)
 		})
 		switch {
-		case t.Replication > len(l.Brokers): // the placement reports it
+		case t.Replication > len(l.Description.Brokers): // the placement reports it
 			Unassign(t)
 		case slices.ContainsFunc(slices.Concat(t.Assignment...), isUnknown):
 			t.Assignment, t.Dirs, unassigned = nil, nil, append(unassigned, t.Name)
@@ -137,7 +137,7 @@ func (r *reassignment) keep(t *Topic, kept [][]int32) {
 // planMeasured assigns the replicas of the reassignment by today's sizes.
 func (l *loader) planMeasured() {
 	w := &usage.Workload{Axis: usage.NewAxis(units.Day, 1)}
-	for _, t := range l.Topics {
+	for _, t := range l.Description.Topics {
 		topic := usage.Topic{Name: t.Name, Replication: t.Replication, Assignment: t.Assignment, Dirs: t.Dirs}
 		for n := range t.Assignment {
 			topic.Profiles, w.Profiles = append(topic.Profiles, len(w.Profiles)), append(w.Profiles, usage.Profile{Peak: t.presentAt(n)})
@@ -145,6 +145,6 @@ func (l *loader) planMeasured() {
 		w.Topics = append(w.Topics, topic)
 	}
 	for i, t := range usage.Reassigned(w, BrokersOf(l.Description)) {
-		l.Topics[i].Assignment, l.Topics[i].Dirs = t.Assignment, t.Dirs
+		l.Description.Topics[i].Assignment, l.Description.Topics[i].Dirs = t.Assignment, t.Dirs
 	}
 }

@@ -44,15 +44,15 @@ func PositionsOf(d *Description) (positions []int, all int) {
 
 // knowsReplicas reports whether the input shows where some replicas are.
 func (l *loader) knowsReplicas() bool {
-	return slices.ContainsFunc(l.Topics, func(t Topic) bool {
-		return t.Assignment != nil || l.filed[t.Name].Assignment != nil || l.realCluster.lists(t.Name)
+	return slices.ContainsFunc(l.Description.Topics, func(t Topic) bool {
+		return t.Assignment != nil || l.filed[t.Name].Assignment != nil || l.Description.realCluster.lists(t.Name)
 	})
 }
 
 // resize changes the number of brokers. New brokers are empty.
 func (l *loader) resize(count int) {
-	if count > len(l.Brokers) || !l.knowsReplicas() {
-		l.Brokers = BrokersOf(l.Description).Resized(count).Brokers
+	if count > len(l.Description.Brokers) || !l.knowsReplicas() {
+		l.Description.Brokers = BrokersOf(l.Description).Resized(count).Brokers
 		return
 	}
 	_, removed := BrokersOf(l.Description).Shrunk(count)
@@ -65,13 +65,13 @@ func idsOf(brokers []placement.BrokerSpec) []int32 {
 
 // remove takes some brokers out of the cluster. [loader.reassignReplicas] then moves their replicas.
 func (l *loader) remove(ids []int32) {
-	r, all := &l.reassignment, l.Brokers
-	l.Brokers, r.RemovesBrokers = nil, true
+	r, all := &l.Description.reassignment, l.Description.Brokers
+	l.Description.Brokers, r.RemovesBrokers = nil, true
 	for i, b := range all {
 		if slices.Contains(ids, b.ID) {
 			r.removed = append(r.removed, b)
 		} else {
-			l.Brokers, r.positions = append(l.Brokers, b), append(r.positions, i)
+			l.Description.Brokers, r.positions = append(l.Description.Brokers, b), append(r.positions, i)
 		}
 	}
 }
@@ -90,19 +90,19 @@ func (l *loader) removeNamed(p core.Pair, count int) {
 	reject := func(problem, hint string) {
 		l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 	}
-	ids, existing := parseBrokerIDs(p.Value), slices.Sorted(slices.Values(idsOf(l.Brokers)))
+	ids, existing := parseBrokerIDs(p.Value), slices.Sorted(slices.Values(idsOf(l.Description.Brokers)))
 	unknown := slices.IndexFunc(ids, func(id int32) bool { return !slices.Contains(existing, id) })
 	switch {
 	case ids == nil:
 		reject("is not a list of broker IDs", "write remove_broker=2, or remove_broker=2,5")
 	case !l.knowsReplicas():
 		remaining := "N" //text:no
-		if !l.brokersAssumed && len(l.Brokers) > len(ids) {
-			remaining = strconv.Itoa(len(l.Brokers) - len(ids))
+		if !l.Description.brokersAssumed && len(l.Description.Brokers) > len(ids) {
+			remaining = strconv.Itoa(len(l.Description.Brokers) - len(ids))
 		}
 		reject("needs the real replicas, which the input does not show",
 			fmt.Sprintf(`set brokers=%s instead, or use the snapshot of "partsize scan --save" as today's cluster`, remaining))
-	case count > 0 && count != len(l.Brokers):
+	case count > 0 && count != len(l.Description.Brokers):
 		l.reject("", CountBesideRemoval(p))
 	case unknown >= 0:
 		listed := textfmt.First(convert(existing, func(id int32) string { return strconv.Itoa(int(id)) }), mostListed)
@@ -111,7 +111,7 @@ func (l *loader) removeNamed(p core.Pair, count int) {
 		reject("leaves no broker for the replicas", "first add the new brokers to the cluster, and scan again")
 	default:
 		l.remove(ids)
-		l.reassignment.isNamed = true
+		l.Description.reassignment.isNamed = true
 	}
 }
 
@@ -123,7 +123,7 @@ func NamedRemovals(settings []core.Pair) []int32 {
 // closeEmptiedBrokers keeps new replicas away from the brokers that a running reassignment takes all replicas from.
 func (l *loader) closeEmptiedBrokers() {
 	loses, keeps := map[int32]bool{}, map[int32]bool{}
-	for _, t := range l.realCluster.topics {
+	for _, t := range l.Description.realCluster.topics {
 		for n, ids := range t.Replicas {
 			for _, id := range ids {
 				keeps[id] = true
@@ -134,7 +134,7 @@ func (l *loader) closeEmptiedBrokers() {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(loses)) {
-		if today := l.realCluster.today; !keeps[id] && !l.realCluster.isDown(id) {
+		if today := l.Description.realCluster.today; !keeps[id] && !l.Description.realCluster.isDown(id) {
 			today.Closed = append(today.Closed, id)
 		}
 	}

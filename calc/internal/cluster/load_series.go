@@ -18,13 +18,13 @@ const SeriesScopeFlag = "--series-scope"
 // addSeries gives the topics their traffic series.
 func (l *loader) addSeries() {
 	l.addSeriesOfFile()
-	for i := range l.Topics {
-		l.takeWholeSeries(&l.Topics[i])
+	for i := range l.Description.Topics {
+		l.takeWholeSeries(&l.Description.Topics[i])
 	}
-	for i, c := range l.Changes { // [loader.override] has copied them
+	for i, c := range l.Description.Changes { // [loader.override] has copied them
 		if create, creates := c.Do.(Create); creates {
 			l.takeWholeSeries(&create.Topic)
-			l.Changes[i].Do = create
+			l.Description.Changes[i].Do = create
 		}
 	}
 }
@@ -33,7 +33,7 @@ func (l *loader) addSeries() {
 func (l *loader) takeWholeSeries(t *Topic) {
 	series, isOwn := lastValue(t.Settings, "produce.series")
 	if !isOwn {
-		series = valueOf(l.Settings, "produce.series")
+		series = valueOf(l.Description.Settings, "produce.series")
 	}
 	if entries, isWhole := core.CutWholeTopic(series); isWhole {
 		t.wholeSeries, t.Settings = entries, append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: entries})
@@ -79,8 +79,8 @@ func (l *loader) addSeriesOfFile() {
 	fromFile := len(all) == 1 && !names.HasKey(t.Settings, "produce.series")
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
-		l.series = continuationOf(all[0].Series)
-		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: continued(all[0].Series, l.series)})
+		l.Description.series = continuationOf(all[0].Series)
+		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: continued(all[0].Series, l.Description.series)})
 	}
 	series, given := lastValue(t.Settings, "produce.series")
 	switch {
@@ -96,7 +96,7 @@ func (l *loader) addSeriesOfFile() {
 			Problem: fmt.Sprintf("column '%s' needs a scope, because Kafka has no such metric per partition", all[0].Series.TopicMetric),
 			Hint:    "add --series-scope topic, or --series-scope partition if you have divided it by the partition count"})
 	case l.SeriesScope == "" && fromFile && t.Partitions > 1:
-		l.assume(SeriesScopeFlag, "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
+		l.Description.assume(SeriesScopeFlag, "partition", fmt.Sprintf("The series was read as the throughput of one partition. If it measures the whole topic, "+
 			"as BytesInPerSec does, the throughput is %d times too high. Use --series-scope topic.", t.Partitions))
 	}
 }
@@ -104,7 +104,7 @@ func (l *loader) addSeriesOfFile() {
 // omitEarlyTraffic records a gap if a backlog or the start of a series lies before the step that creates its topic. Both count
 // from time 0, so their records may have expired by then.
 func (l *loader) omitEarlyTraffic() {
-	for _, c := range l.Changes {
+	for _, c := range l.Description.Changes {
 		create, creates := c.Do.(Create)
 		if !creates || c.At == 0 {
 			continue
@@ -125,12 +125,12 @@ func (l *loader) omitEarlyTraffic() {
 // seriesTopic returns the topic that a series describes, or nil.
 func (l *loader) seriesTopic() *Topic {
 	if l.Selected >= 0 {
-		return &l.Topics[l.Selected]
+		return &l.Description.Topics[l.Selected]
 	}
 	var open []*Topic
-	for i := range l.Topics {
-		t := &l.Topics[i]
-		if !t.HasThroughput() || len(l.Topics) == 1 && t.unset.produce {
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
+		if !t.HasThroughput() || len(l.Description.Topics) == 1 && t.unset.produce {
 			open = append(open, t)
 		}
 	}

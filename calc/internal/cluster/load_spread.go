@@ -36,8 +36,8 @@ func (l *loader) assignPartitionRules() {
 	for _, f := range l.Inventory.Files {
 		isTable[f.Name] = f.Format == sheet.Format
 	}
-	for i := range l.Topics {
-		t := &l.Topics[i]
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
 		if specified, _ := Specified(t); specified || t.rule != OnePartition {
 			continue
 		}

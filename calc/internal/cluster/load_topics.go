@@ -77,15 +77,15 @@ func (l *loader) weighTotalRate() {
 		return
 	}
 	var longest units.Millis
-	for i := range l.Topics {
-		t := &l.Topics[i]
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
 		if !IsUserTopic(t) {
 			continue
 		}
 		if t.Produce.Zero() && (!t.HasThroughput() || names.HasKey(t.Settings, "produce.series")) {
 			return // it may receive the rest
 		}
-		planned = intmath.Add(planned, intmath.MulDiv(l.dailyBytes(t), int64(max(t.Count, 1)), int64(units.Day/units.Second)))
+		planned = intmath.Add(planned, intmath.MulDiv(l.Description.dailyBytes(t), int64(max(t.Count, 1)), int64(units.Day/units.Second)))
 		kept, _ := LogOf(l.Description, t).LocalRetention()
 		if kept < 0 {
 			kept = PlannedTime
@@ -146,7 +146,7 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []core.Pair
 	settings := l.Inventory.Settings(read)
 	for i, s := range settings {
 		_, own := read.Setting(s.Key)
-		if shared, has := lastValue(l.Settings, s.Key); !own && s.Key != "partitions" && s.Key != "replication.factor" {
+		if shared, has := lastValue(l.Description.Settings, s.Key); !own && s.Key != "partitions" && s.Key != "replication.factor" {
 			_, isDescribed := sameSetting(described, s.Key)
 			replaced := slices.ContainsFunc(settings[i+1:], func(later inventory.Setting) bool { return later.Key == s.Key })
 			if replaced || has && shared == s.Value || s.Key == "kafka.version" || isDescribed {
@@ -186,7 +186,7 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []core.Pair
 		}
 		t.origins.set(s.Key, placeIn(s.Place))
 	}
-	l.assign(t, read.Replicas, &l.problems)
+	l.Description.assign(t, read.Replicas, &l.problems)
 }
 
 // addSizes merges log directories and replica sizes. If nothing else defines the brokers, each file
@@ -298,7 +298,7 @@ func listedBytes(sizes []inventory.Size) map[listedDir]units.Bytes {
 // warnMissingSizes reports topics for which the files show only some of the partitions or replicas.
 func (l *loader) warnMissingSizes() {
 	var partial []string
-	for _, t := range l.Topics {
+	for _, t := range l.Description.Topics {
 		if (len(t.unmeasured) > 0 || t.lacksReplicas()) && !l.lacksOnlyNewPartitions(&t) {
 			partial = append(partial, t.Name)
 		}
@@ -459,7 +459,7 @@ func (l *loader) overrideOwn(t *Topic, settings []core.Pair) {
 	// produce is per partition, so it depends on the final partition count.
 	if value, ok := lastValue(t.Settings, "produce"); ok {
 		t.Settings = slices.DeleteFunc(t.Settings, func(p core.Pair) bool { return p.Key == "produce" })
-		l.inheritCountsOf(t)
+		l.Description.inheritCountsOf(t)
 		l.setPartitionRate(t, value)
 	}
 }

@@ -13,19 +13,19 @@ import (
 func TestSettingsReachAGroupOfNumberedTopics(t *testing.T) {
 	group := described(threeBrokers + `"topics":[{"name":"a","count":2,"produce":"1kB/s"}]`)
 	m := mergeTexts("", group, "retention.ms=2592000000\ncleanup.policy=delete\n")
-	require.Len(t, m.Topics, 1)
-	assert.Equal(t, 30*units.Day, LogOf(m.Description, &m.Topics[0]).RetentionMs)
+	require.Len(t, m.Description.Topics, 1)
+	assert.Equal(t, 30*units.Day, LogOf(m.Description, &m.Description.Topics[0]).RetentionMs)
 
 	m = Merge(Input{Files: []File{{"file", []byte(group)}}, Settings: pairs("a:partitions=6")}, Options{Edits: Edits{AddDir: "/c"}})
-	require.Len(t, m.Topics, 1)
-	assert.Equal(t, 6, m.Topics[0].Partitions)
+	require.Len(t, m.Description.Topics, 1)
+	assert.Equal(t, 6, m.Description.Topics[0].Partitions)
 }
 
 func TestDescriptionWinsOverASynonymInAFile(t *testing.T) {
 	plan := described(threeBrokers + `"settings":{"log.retention.hours":"720"},"topics":[{"name":"a","produce":"1kB/s"}]`)
 	for filed, gaps := range map[string]int{"log.retention.ms=3600000": 1, "log.retention.minutes=43200": 0} {
 		m := mergeTexts("", plan, filed+"\nlog.dirs=/d\n")
-		assert.Equal(t, 30*units.Day, LogOf(m.Description, &m.Topics[0]).RetentionMs, filed)
+		assert.Equal(t, 30*units.Day, LogOf(m.Description, &m.Description.Topics[0]).RetentionMs, filed)
 		assert.Len(t, m.Gaps, gaps, filed)
 	}
 }

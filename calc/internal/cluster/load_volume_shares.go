@@ -46,10 +46,10 @@ func (l *loader) noteOtherData(dir inventory.LogDir, share volumeShare) {
 	}
 	l.warn(dir.Place, "broker %d: %s of the volume of %s is not used by the listed replicas and not free, so it does not count as capacity",
 		dir.Broker, share.other, dir.Path)
-	if l.other == nil {
-		l.other = usage.OtherData{}
+	if l.Description.other == nil {
+		l.Description.other = usage.OtherData{}
 	}
-	l.other[usage.DirID{Broker: dir.Broker, Path: dir.Path}] = share.other
+	l.Description.other[usage.DirID{Broker: dir.Broker, Path: dir.Path}] = share.other
 }
 
 // UseOnEachDisk gives every log directory at least some other data.

@@ -33,7 +33,7 @@ func TestOtherDataStaysWithASpecifiedSize(t *testing.T) {
 
 func TestLogDirsOnOneVolumeShareItsFreeSpace(t *testing.T) {
 	for usable, size := range map[string]float64{"400000000000": 500e9, "700000000000": 1e12} {
-		for _, dir := range mergeTexts("", onVolume(usable, 2)).Brokers[0].Dirs {
+		for _, dir := range mergeTexts("", onVolume(usable, 2)).Description.Brokers[0].Dirs {
 			assert.EqualValues(t, size, dir.Size, usable)
 		}
 	}

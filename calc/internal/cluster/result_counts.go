@@ -14,7 +14,7 @@ func ReplicaCounts(r *Result, dir int) (counts []TopicCount) {
 	for _, h := range r.Held(dir, r.Horizon) {
 		var one TopicCount
 		if t := r.layout.topics[h.topic]; !h.Internal {
-			one = TopicCount{Topic: h.Topic, New: t.born > 0 || int(h.Partition) >= t.Partitions-r.layout.addedLater(t)}
+			one = TopicCount{Topic: h.Topic, New: t.born > 0 || int(h.Partition) >= t.Partitions-r.layout.runner.addedLater(t)}
 		}
 		i := slices.IndexFunc(counts, func(c TopicCount) bool { return c.Topic == one.Topic && c.New == one.New })
 		if i < 0 {

@@ -149,7 +149,7 @@ func (r *Result) JSON(sentence string, warnings []string) ([]byte, error) {
 		Returns: convert(r.Returns, func(t TopicReturn) returnJSON {
 			return returnJSON{r.Changes[t.Change].At, t.Topic, t.Replicas, format.TimeOrNull(t.First), format.TimeOrNull(max(t.Last, t.First)), t.Freed}
 		}),
-		Inferred: measured.Inferred(Sizes(r.layout.d)...), Unknown: r.layout.unknownRates.Names(), Highest: orNull(r.layout.highest),
+		Inferred: measured.Inferred(Sizes(r.layout.runner.d)...), Unknown: r.layout.runner.unknownRates.Names(), Highest: orNull(r.layout.runner.highest),
 		Assumed:  append([]core.Assumption{}, r.Assumed...),
 		Warnings: append(append([]string{}, warnings...), r.Warnings...),
 	})

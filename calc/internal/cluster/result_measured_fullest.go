@@ -8,7 +8,7 @@ import (
 
 // FullestToday returns the fullest log directory with today's data: where the files show the replicas, and where a result places them.
 func FullestToday(r *Result) (measured, placed Level) {
-	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.d.realCluster.sizes)
+	sized, listed := r.layout.runner.cluster.Disk() > 0, listedBytes(r.layout.runner.d.realCluster.sizes)
 	raise := func(fullest *Level, used, size units.Bytes) {
 		if fullness(used, size, sized) > fullness(fullest.Used, fullest.Size, sized) {
 			*fullest = Level{used, size}
@@ -16,7 +16,7 @@ func FullestToday(r *Result) (measured, placed Level) {
 	}
 	for i, present := range MeasuredByDir(r) {
 		dir := &r.Dirs[i]
-		raise(&measured, intmath.Add(r.layout.otherIn(&dir.Directory), listed[listedDir{dir.Broker, dir.Path}]), dir.Size)
+		raise(&measured, intmath.Add(r.layout.runner.otherIn(&dir.Directory), listed[listedDir{dir.Broker, dir.Path}]), dir.Size)
 		raise(&placed, present, dir.Size)
 	}
 	return measured, placed

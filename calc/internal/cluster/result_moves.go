@@ -65,10 +65,10 @@ func (r *Result) periodOfMoves() *period {
 func (r *Result) suggestMoves() {
 	last := r.periodOfMoves()
 	r.MovesAt = last.from
-	if r.layout.d.balanced && !MovesReplicas(r.layout.d) {
+	if r.layout.runner.d.balanced && !MovesReplicas(r.layout.runner.d) {
 		return // the planner has chosen the log directories
 	}
-	if DiskUsageOf(r.layout.d) != nil {
+	if DiskUsageOf(r.layout.runner.d) != nil {
 		return // nobody knows which replicas there are
 	}
 	byBroker := map[int32][]int{}
@@ -82,9 +82,9 @@ func (r *Result) suggestMoves() {
 	}
 	var all []rankedMove
 	b := balancer{layout: r.layout, first: int(last.from / r.Span)}
-	b.peaks = make([]units.Bytes, len(b.classes))
-	for i := range b.classes {
-		b.peaks[i] = slices.Max(b.classes[i].high.From(b.first))
+	b.peaks = make([]units.Bytes, len(b.runner.classes))
+	for i := range b.runner.classes {
+		b.peaks[i] = slices.Max(b.runner.classes[i].high.From(b.first))
 	}
 	for _, broker := range r.Brokers {
 		indexes := byBroker[broker.ID]
@@ -98,7 +98,7 @@ func (r *Result) suggestMoves() {
 				dirs[k].capacity = standIn
 			}
 		}
-		all = append(all, b.balance(dirs, r.layout.d.cordoned(broker.ID))...)
+		all = append(all, b.balance(dirs, r.layout.runner.d.cordoned(broker.ID))...)
 	}
 	stable.Sort(all, func(x, y rankedMove) int {
 		return cmp.Or(cmp.Compare(x.minor, y.minor), cmp.Compare(y.relieves, x.relieves))
@@ -151,7 +151,7 @@ func (b *balancer) balance(dirs []*balancedDir, cordoned []string) (moves []rank
 		}
 		moved := from.movable[i]
 		from.movable = slices.Delete(from.movable, i, i+1)
-		course := b.classes[moved.class].high.From(b.first).Expanded(len(from.usage))
+		course := b.runner.classes[moved.class].high.From(b.first).Expanded(len(from.usage))
 		usage.Add(from.usage, course, -1)
 		usage.Add(to.usage, course, 1)
 		from.peak, to.peak = slices.Max(from.usage), slices.Max(to.usage)
@@ -179,7 +179,7 @@ func (b *balancer) bestMove(from, to *balancedDir) (best int, ok bool) {
 			continue
 		}
 		var fromPeak, toPeak units.Bytes
-		for s, size := range b.classes[from.movable[i].class].high.From(b.first).Expanded(len(from.usage)) {
+		for s, size := range b.runner.classes[from.movable[i].class].high.From(b.first).Expanded(len(from.usage)) {
 			fromPeak, toPeak = max(fromPeak, from.usage[s]-size), max(toPeak, to.usage[s]+size)
 		}
 		after := max(from.utilization(fromPeak), to.utilization(toPeak))

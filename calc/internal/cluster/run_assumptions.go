@@ -106,12 +106,12 @@ func (c *class) staysEmpty(t *Topic) bool { return c.idle() && t.Present == nil 
 // KeysAssumed reports whether a result treats every key of some compacted topic as unique, because no key count was specified.
 // Topics that are too small to matter do not count.
 func KeysAssumed(r *Result) bool {
-	return slices.ContainsFunc(r.layout.d.Topics, func(t Topic) bool {
+	return slices.ContainsFunc(r.layout.runner.d.Topics, func(t Topic) bool {
 		assumes := slices.ContainsFunc(t.classes, func(i int) bool {
-			classes := r.layout.classes
+			classes := r.layout.runner.classes
 			return i != internalClass && !classes[i].staysEmpty(&t) && !classes[i].keysBounded && assumesKeys(&classes[i].scenario)
 		})
-		d := r.layout.d
+		d := r.layout.runner.d
 		return assumes && (d.isWritten(&t) || !areSmall(d, []*Topic{&t})) // without writes, it keeps its measured size with any keys
 	})
 }
@@ -289,7 +289,7 @@ func (r *Result) growingText() string {
 	case slices.Equal(r.Growing, []string{DefaultTopic}):
 		return fmt.Sprintf("Disk usage is still growing after %s.", format.Horizon(r.Horizon))
 	}
-	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Horizon(r.Horizon), InWords(r.layout.d, r.Growing...))
+	return fmt.Sprintf("Disk usage is still growing after %s (%s).", format.Horizon(r.Horizon), InWords(r.layout.runner.d, r.Growing...))
 }
 
 // UnevenPlacement returns a sentence if Kafka's placement puts more replicas on a broker than an even
@@ -302,10 +302,10 @@ func (r *Result) UnevenPlacement() string {
 			total++
 		}
 	}
-	if total == 0 || !r.Drawn() || HasDivisible(r.layout.d) {
+	if total == 0 || !r.Drawn() || HasDivisible(r.layout.runner.d) {
 		return ""
 	}
-	most, even := slices.Max(slices.Collect(maps.Values(counts))), core.ReplicasPerBroker(total, int64(len(r.layout.d.Brokers)))
+	most, even := slices.Max(slices.Collect(maps.Values(counts))), core.ReplicasPerBroker(total, int64(len(r.layout.runner.d.Brokers)))
 	if most <= even {
 		return ""
 	}

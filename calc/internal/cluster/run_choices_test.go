@@ -28,7 +28,7 @@ func TestEachDrawSummarizesTheWholeResultOfItsSeed(t *testing.T) {
 		require.NoError(t, r.Draw(6, nil))
 		require.Len(t, r.Draws, 6)
 		for _, drawn := range r.Draws {
-			whole, ok := r.layout.choice(placement.FewestLogs, drawn.Seed)
+			whole, ok := r.layout.runner.choice(placement.FewestLogs, drawn.Seed)
 			require.True(t, ok)
 			require.Equal(t, whole.Choice, drawn, "%s %s", settings, topics)
 		}

@@ -40,8 +40,8 @@ func (p *layout) copying(started []transfer, change Change, span units.Millis, l
 		}
 		c := copies[t.partition]
 		c.Bytes = usage.InternalReplicaBytes
-		if n := p.topics[p.byName[t.partition.Topic]].classes[t.partition.Number]; n != internalClass {
-			c.Bytes, c.Mean = p.classes[n].high.At(int(change.At/span)), p.classes[n].writtenAt(change.At)
+		if n := p.topics[p.runner.byName[t.partition.Topic]].classes[t.partition.Number]; n != internalClass {
+			c.Bytes, c.Mean = p.runner.classes[n].high.At(int(change.At/span)), p.runner.classes[n].writtenAt(change.At)
 		}
 		if broker := dirs[t.dir].Broker; slices.Contains(holders[t.partition], broker) {
 			c.Within = append(c.Within, broker)

@@ -101,7 +101,7 @@ func plannedTopics(w *usage.Workload, c usage.Cluster) []usage.Topic {
 // WorstDrawText returns a sentence if a result shows the worst of several random placements that differ, or "".
 func WorstDrawText(r *Result) string {
 	differs := slices.ContainsFunc(r.Draws, func(c Choice) bool { return c.Bytes.Largest != r.Draws[0].Bytes.Largest })
-	if differs && !r.layout.d.selectsPlacement() {
+	if differs && !r.layout.runner.d.selectsPlacement() {
 		return textfmt.Sentences(oddsText(r), usage.ArrivalText(r.Seed))
 	}
 	return ""
@@ -136,9 +136,9 @@ func fullness(peak, size units.Bytes, sized bool) int64 {
 func EvaluationOf(r *Result) *usage.Evaluation {
 	w, c := r.layout.runner.sizes(), r.layout.runner.cluster
 	if c.Balanced {
-		copy(w.Topics, r.layout.unplanned)
+		copy(w.Topics, r.layout.runner.unplanned)
 	}
-	w.Profiles = r.layout.unstaggered // a fix may try them on more brokers
+	w.Profiles = r.layout.runner.unstaggered // a fix may try them on more brokers
 	return usage.Evaluate(w, usage.NewPlacement(c, w.Topics))
 }
 

@@ -70,12 +70,12 @@ func (d *Description) fillingRate(t *Topic) measured.PerDay {
 
 // addRestOfShares notes where today's total throughput explains less than the measured sizes. A change inherits that with them.
 func (l *loader) addRestOfShares() {
-	for i := range l.Topics {
-		t := &l.Topics[i]
+	for i := range l.Description.Topics {
+		t := &l.Description.Topics[i]
 		if !t.shared || l.Earlier[t.Name] != nil || t.observed != nil || !t.size.Known() || mayBeStuck(t.size) {
 			continue
 		}
-		if share := measured.PerDay(l.dailyBytes(t)); 0 < share && share < t.size.Low {
+		if share := measured.PerDay(l.Description.dailyBytes(t)); 0 < share && share < t.size.Low {
 			t.size = new(*t.size)
 			t.size.Written, t.size.Explains, t.size.Sustains = share, share, t.size.Rate
 		}

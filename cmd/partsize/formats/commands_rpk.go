@@ -36,7 +36,7 @@ func (s *script) rpkCommand(words []keyAt) bool {
 	switch action := arguments[1]; {
 	case options["--dry"] != nil:
 	case action.key == "delete", options["--append"] != nil, options["--regex"] != nil:
-		s.warn(kafkaconf.Incomplete, action.line, "this rpk topic %s is not applied", safe(action.key))
+		s.file.warn(kafkaconf.Incomplete, action.line, "this rpk topic %s is not applied", safe(action.key))
 	case action.key == "create", action.key == "alter-config":
 		options["--"+action.key] = []keyAt{action}
 		for _, name := range arguments[2:] {
@@ -48,7 +48,7 @@ func (s *script) rpkCommand(words []keyAt) bool {
 			if i, known := s.index[name.key]; known && err == nil && s.declared[i].Partitions != nil {
 				s.declared[i].Partitions = new(*s.declared[i].Partitions + more)
 			} else {
-				s.warn(kafkaconf.Incomplete, action.line, "rpk topic add-partitions is not applied, because the resulting partition count is unknown")
+				s.file.warn(kafkaconf.Incomplete, action.line, "rpk topic add-partitions is not applied, because the resulting partition count is unknown")
 			}
 		}
 	}

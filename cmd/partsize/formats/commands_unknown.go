@@ -71,7 +71,7 @@ func (s *script) followBuiltins(words []keyAt) {
 	case name == "." || name == "source" || name == "eval":
 		names, s.sourced = slices.Collect(maps.Keys(s.variables)), true
 		for _, w := range words[1:] {
-			if script := baseName(withoutQuotes.Replace(w.key)); isScriptName(script) && !s.topicsOnly && !s.set.hasFileNamed(script) {
+			if script := baseName(withoutQuotes.Replace(w.key)); isScriptName(script) && !s.topicsOnly && !s.file.set.hasFileNamed(script) {
 				s.scripts = append(s.scripts, keyAt{script, w.line})
 			}
 		}
@@ -94,7 +94,7 @@ func (s *script) followBuiltins(words []keyAt) {
 	}
 	for _, name := range names {
 		// An unknown variable among the options of a tool is skipped, so the settings in it must be named here.
-		s.unapplied = append(s.unapplied, storageKeysIn(s.variables[name], words[0].line)...)
+		s.file.unapplied = append(s.file.unapplied, storageKeysIn(s.variables[name], words[0].line)...)
 		s.forget(name)
 	}
 }

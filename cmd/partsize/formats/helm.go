@@ -24,7 +24,7 @@ var (
 
 // chart reads the values of one Kafka chart.
 type chart struct {
-	*file
+	file          *file
 	values        *yaml.Node
 	named         bool // it is known to be a Kafka chart
 	certain       bool // one of the files that were merged has keys that only a broker has
@@ -49,7 +49,7 @@ func (c *chart) read() {
 	for _, name := range nodeGroups {
 		group := child(values, name)
 		if isMap(group) && c.versions.last < firstWithGroups {
-			c.warn(kafkaconf.Harmless, group.Line, "%s is not applied; Bitnami's chart reads it only from version %d on (%s)",
+			c.file.warn(kafkaconf.Harmless, group.Line, "%s is not applied; Bitnami's chart reads it only from version %d on (%s)",
 				name, firstWithGroups, c.versions.evidence)
 			continue
 		}
@@ -57,7 +57,7 @@ func (c *chart) read() {
 			continue
 		}
 		if name == "broker" && c.value(name, "replicaCount") == nil && firstChild(group, configKeys...) != nil {
-			c.warn(kafkaconf.Harmless, group.Line, "broker.replicaCount is not set; with the chart's default of 0, the settings under broker have no effect")
+			c.file.warn(kafkaconf.Harmless, group.Line, "broker.replicaCount is not set; with the chart's default of 0, the settings under broker have no effect")
 		}
 		names, found = append(names, name), c.addGroup(name, values, group) || found
 	}
@@ -71,9 +71,9 @@ func (c *chart) read() {
 		if found && names != nil {
 			c.addUnconfiguredGroups()
 		}
-		c.isChart = true
+		c.file.isChart = true
 	}
-	c.declaredTopics(values, true)
+	c.file.declaredTopics(values, true)
 	c.readProvisioning()
 	c.skipDisabled(values)
 }
@@ -82,7 +82,7 @@ func (c *chart) read() {
 func (c *chart) skipDisabled(n *yaml.Node) {
 	for _, section := range pairs(n) {
 		if isOff(child(section, "enabled")) {
-			c.use(section)
+			c.file.use(section)
 		} else {
 			c.skipDisabled(section)
 		}
@@ -100,9 +100,9 @@ func (c *chart) readVersion() {
 	}
 	const newestKafka = 4 // a higher number is the version of the chart or of Confluent Platform
 	if majorVersion(text(n)) > newestKafka {
-		c.warn(kafkaconf.Harmless, n.Line, "version: %s is not a Kafka version and is not applied; set kafka.version", safe(text(n)))
+		c.file.warn(kafkaconf.Harmless, n.Line, "version: %s is not a Kafka version and is not applied; set kafka.version", safe(text(n)))
 	} else {
-		c.version(n)
+		c.file.version(n)
 	}
 }
 
@@ -134,26 +134,26 @@ func (c *chart) addGroup(name string, levels ...*yaml.Node) bool {
 	all = append(all, c.variableSettings(levels)...)
 	if c.named || all != nil {
 		for _, level := range levels {
-			c.chartReferences(level)
+			c.file.chartReferences(level)
 		}
 	}
 	if configured = configured && !replacement.isConfigMap || all != nil; configured {
-		c.addBroker(name, all)
+		c.file.addBroker(name, all)
 	}
 	return configured
 }
 
 // addUnconfiguredGroups adds the node groups that have brokers and no settings of their own. Another group's do not apply to them.
 func (c *chart) addUnconfiguredGroups() {
-	for _, p := range c.doc.Pools {
+	for _, p := range c.file.doc.Pools {
 		levels := []*yaml.Node{c.values, child(c.values, p.Name)}
-		if !slices.Contains(nodeGroups, p.Name) || p.Brokers == 0 || c.hasBrokerGroup(p.Name) || c.replacement(levels).isConfigMap {
+		if !slices.Contains(nodeGroups, p.Name) || p.Brokers == 0 || c.file.hasBrokerGroup(p.Name) || c.replacement(levels).isConfigMap {
 			continue
 		}
 		if !c.addGroup(p.Name, c.values) {
-			c.addBroker(p.Name, nil)
+			c.file.addBroker(p.Name, nil)
 		}
-		c.brokers[len(c.brokers)-1].isWhole = true
+		c.file.brokers[len(c.file.brokers)-1].isWhole = true
 	}
 }
 
@@ -176,9 +176,9 @@ func (c *chart) isConfig(key string, n *yaml.Node) bool {
 
 func (c *chart) configSettings(key string, n *yaml.Node) []kafkaconf.Setting {
 	if key == "configurationOverrides" {
-		c.warnOfExponents(n)
+		c.file.warnOfExponents(n)
 	}
-	return c.settings("", key, n, kafkaSpelling)
+	return c.file.settings("", key, n, kafkaSpelling)
 }
 
 // flatSettings reads keys such as logRetentionHours.
@@ -193,17 +193,17 @@ func (c *chart) flatSettings(values *yaml.Node) (all []kafkaconf.Setting) {
 			continue
 		}
 		if c.versions.first >= firstWithGroups {
-			c.warn(kafkaconf.Harmless, c.use(value).Line, "%s is not applied; Bitnami's chart ignores it since version %d, so set %s in %s",
+			c.file.warn(kafkaconf.Harmless, c.file.use(value).Line, "%s is not applied; Bitnami's chart ignores it since version %d, so set %s in %s",
 				safe(key.Value), firstWithGroups, name, c.versions.configKey())
 			continue
 		}
 		spell := func(_, value string) (string, string) { return name, withoutUnderscores(value) }
-		if s, ok := c.setting("", key, value, spell); ok {
+		if s, ok := c.file.setting("", key, value, spell); ok {
 			all = append(all, s)
 		}
 		// Charts have camel case. Keys with dots or underscores are Ansible's, which writes numbers unchanged.
 		if !strings.ContainsAny(key.Value, "._-") {
-			c.warnOfExponent(key.Value, value)
+			c.file.warnOfExponent(key.Value, value)
 			usesChartKeys = usesChartKeys || strings.HasPrefix(name, "log.")
 		}
 	}
@@ -218,21 +218,21 @@ func (c *chart) variableSettings(levels []*yaml.Node) []kafkaconf.Setting {
 	broker := container{image: c.image, line: c.values.Line}
 	for _, values := range levels {
 		for _, key := range variableKeys {
-			variables := c.variablesOf(child(values, key))
+			variables := c.file.variablesOf(child(values, key))
 			if key == "customEnv" || key == "envOverrides" {
-				c.warnOfExponents(child(values, key))
+				c.file.warnOfExponents(child(values, key))
 			}
 			if key == "extraEnvVars" && variables != nil && c.image == "" {
 				broker.image = "bitnami/kafka" // the key is a convention of Bitnami's charts
 			}
 			broker.variables = append(broker.variables, variables...)
 		}
-		broker.variables = append(broker.variables, c.variablesOf(values)...)
+		broker.variables = append(broker.variables, c.file.variablesOf(values)...)
 	}
 	if !broker.setsStorage() && broker.valueOf(rackKey) == "" {
 		return nil
 	}
-	settings, _ := c.containerSettings(broker)
+	settings, _ := c.file.containerSettings(broker)
 	return settings
 }
 
@@ -315,12 +315,12 @@ func (f *file) warnOfExponent(key string, value *yaml.Node) {
 
 // readRacks reads the keys that turn rack awareness on.
 func (c *chart) readRacks() {
-	c.strimziRack(c.values) // charts that wrap Strimzi
+	c.file.strimziRack(c.values) // charts that wrap Strimzi
 	if n := child(c.values, "brokerRackAwareness", "enabled"); text(n) == "true" {
-		c.addDynamicRack(n.Line)
+		c.file.addDynamicRack(n.Line)
 	}
 	if n := child(c.values, "brokerRackAssignment"); text(n) != "" && c.versions.first < firstWithOverrides {
-		c.addDynamicRack(n.Line)
+		c.file.addDynamicRack(n.Line)
 	}
 }
 
@@ -328,8 +328,8 @@ func (c *chart) readRacks() {
 func (c *chart) readPools(groups []string) {
 	values, hasGroups := c.values, groups != nil || c.versions.first >= firstWithGroups
 	if size := child(values, "persistence", "size"); size != nil && hasGroups {
-		c.supportsOthers()
-		c.warn(kafkaconf.Harmless, size.Line, "persistence.size is not applied; this chart reads controller.persistence and broker.persistence")
+		c.file.supportsOthers()
+		c.file.warn(kafkaconf.Harmless, size.Line, "persistence.size is not applied; this chart reads controller.persistence and broker.persistence")
 	}
 	for _, name := range groups {
 		c.chartPool(name, child(values, name))
@@ -345,25 +345,25 @@ func (c *chart) readPools(groups []string) {
 func (c *chart) chartPool(name string, values *yaml.Node) {
 	var volumes []inventory.Volume
 	if persistence := child(values, "persistence"); text(child(persistence, "enabled")) != "false" {
-		volumes = c.volume(child(persistence, "size"), nil)
-		if disks := c.number(kafkaconf.NoCapacity, "disksPerBroker", child(persistence, "disksPerBroker")); disks != nil && *disks > maxVolumes {
-			c.warn(kafkaconf.NoCapacity, persistence.Line, "disksPerBroker is larger than %d; the volumes are not applied", maxVolumes)
+		volumes = c.file.volume(child(persistence, "size"), nil)
+		if disks := c.file.number(kafkaconf.NoCapacity, "disksPerBroker", child(persistence, "disksPerBroker")); disks != nil && *disks > maxVolumes {
+			c.file.warn(kafkaconf.NoCapacity, persistence.Line, "disksPerBroker is larger than %d; the volumes are not applied", maxVolumes)
 			volumes = nil
 		} else if disks != nil {
 			volumes = slices.Repeat(volumes, int(*disks))
 		}
 	}
 	if volumes == nil && isMap(child(values, "storage")) { // charts that wrap Strimzi
-		volumes = c.strimziStorage(child(values, "storage"))
+		volumes = c.file.strimziStorage(child(values, "storage"))
 	}
 	var brokers *int64
 	for _, key := range keys("replicaCount replicas brokers") {
 		// In the values of a client, brokers is an address.
 		if n := child(values, key); brokers == nil && n != nil && (key != "brokers" || n.Tag == intTag) {
-			brokers = c.number(kafkaconf.NoBrokers, key, n)
+			brokers = c.file.number(kafkaconf.NoBrokers, key, n)
 		}
 	}
-	c.addPods(name, brokers, volumes, values, values.Line)
+	c.file.addPods(name, brokers, volumes, values, values.Line)
 }
 
 // declaredTopics reads the key topics. In the values of a client, it may only list the topics that the client uses.

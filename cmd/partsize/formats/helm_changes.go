@@ -106,17 +106,17 @@ func (r *release) addAlternatives(stages []*file) {
 			if values != nil && isIntended {
 				values[len(values)-1].Origin = kafkaconf.OriginInherited
 			}
-			history[k.String()] = append(values, inventory.Setting{Value: now.value(k), Place: l.origin(0)})
+			history[k.String()] = append(values, inventory.Setting{Value: now.value(k), Place: l.file.origin(0)})
 		}
 		old = now
 	}
-	maps.Insert(history, maps.All(r.last().doc.Alternatives))
-	r.last().doc.Alternatives = history
+	maps.Insert(history, maps.All(r.last().file.doc.Alternatives))
+	r.last().file.doc.Alternatives = history
 }
 
 // basesOf returns the earlier layers that a layer is meant to override.
 func (r *release) basesOf(i int) []layer {
-	return slices.DeleteFunc(slices.Clone(r.layers[:i]), func(earlier layer) bool { return !earlier.isBaseOf(r.layers[i].file) })
+	return slices.DeleteFunc(slices.Clone(r.layers[:i]), func(earlier layer) bool { return !earlier.file.isBaseOf(r.layers[i].file) })
 }
 
 // compareEnvironments reads each layer that may be an environment of its own with only its bases. It warns where that differs
@@ -124,7 +124,7 @@ func (r *release) basesOf(i int) []layer {
 func (r *release) compareEnvironments(merged storage) {
 	for i, l := range r.layers {
 		own := append(r.basesOf(i), l)
-		isBase := slices.ContainsFunc(r.layers[i+1:], func(later layer) bool { return l.isBaseOf(later.file) })
+		isBase := slices.ContainsFunc(r.layers[i+1:], func(later layer) bool { return l.file.isBaseOf(later.file) })
 		if isBase || len(own) == len(r.layers) {
 			continue
 		}
@@ -135,10 +135,10 @@ func (r *release) compareEnvironments(merged storage) {
 // compareOrders reads the values again if a values.yaml follows a shared file. It may be the chart's own, which Helm reads first.
 func (r *release) compareOrders(merged storage) {
 	for i, l := range r.layers {
-		first := slices.IndexFunc(r.layers[:i], func(earlier layer) bool { return l.hasDefaultsOf(earlier.file) })
+		first := slices.IndexFunc(r.layers[:i], func(earlier layer) bool { return l.file.hasDefaultsOf(earlier.file) })
 		if first >= 0 {
 			other := slices.Concat(r.layers[:first], []layer{l}, r.layers[first:i], r.layers[i+1:])
-			r.warnOfChanges(r.layers[first], other, merged, fmt.Sprintf("if Helm starts from %s, list that file first", safe(l.Name)))
+			r.warnOfChanges(r.layers[first], other, merged, fmt.Sprintf("if Helm starts from %s, list that file first", safe(l.file.Name)))
 		}
 	}
 }
@@ -149,9 +149,9 @@ func (r *release) warnOfChanges(l layer, reading []layer, merged storage, advice
 	for _, part := range reading {
 		values = mergeValues(values, part.root, map[*yaml.Node]bool{})
 	}
-	other := storageOf(l.readAlone(values, r.chart()))
+	other := storageOf(l.file.readAlone(values, r.chart()))
 	for _, k := range keysOfBoth(other, merged) {
-		l.warnOfChange(k, other, merged, advice)
+		l.file.warnOfChange(k, other, merged, advice)
 	}
 }
 

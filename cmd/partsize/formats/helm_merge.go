@@ -14,7 +14,7 @@ import (
 
 // layer is a document of values.
 type layer struct {
-	*file
+	file *file
 	root *yaml.Node
 }
 
@@ -31,7 +31,7 @@ func (r *release) last() layer { return r.layers[len(r.layers)-1] }
 func (r *release) chart() chart {
 	c := chart{certain: r.path == nil && len(r.layers) > 1}
 	for _, l := range r.layers {
-		c.ownVersion = max(c.ownVersion, l.set.helm.own[l.dir()])
+		c.ownVersion = max(c.ownVersion, l.file.set.helm.own[l.file.dir()])
 	}
 	return c
 }
@@ -54,7 +54,7 @@ func (f *file) helmValues(root *yaml.Node) {
 		position = len(x.layers)
 	} else if !f.isInChart() { // then it may be passed with -f after a shared file, which it overrides
 		for i, l := range x.layers {
-			if sharedName.MatchString(l.Name) {
+			if sharedName.MatchString(l.file.Name) {
 				position = max(position, i+1)
 			}
 		}
@@ -69,7 +69,7 @@ func (f *file) isInChart() bool {
 
 // readHelmValues reads the registered documents.
 func (s *fileSet) readHelmValues() {
-	open := slices.DeleteFunc(s.helm.layers, func(l layer) bool { return l.err != nil })
+	open := slices.DeleteFunc(s.helm.layers, func(l layer) bool { return l.file.err != nil })
 	for _, anchor := range slices.Clone(open) {
 		path, isChart := chartPath(anchor.root)
 		if !isChart || !slices.Contains(open, anchor) {
@@ -86,7 +86,7 @@ func (s *fileSet) readHelmValues() {
 		}
 	}
 	for _, l := range open {
-		l.readCharts(l.root, chart{ownVersion: s.helm.own[l.dir()]})
+		l.file.readCharts(l.root, chart{ownVersion: s.helm.own[l.file.dir()]})
 	}
 }
 
@@ -129,20 +129,20 @@ func (f *file) isBaseOf(other *file) bool {
 // continues reports whether a document is for the chart that another one configures at a path. Other charts have the same keys.
 func (l layer) continues(anchor layer, path []string) bool {
 	values, known := child(l.root, path...), child(anchor.root, path...)
-	isBeside := l.dir() == anchor.dir() && (l.isBaseOf(anchor.file) || anchor.isBaseOf(l.file))
+	isBeside := l.file.dir() == anchor.file.dir() && (l.file.isBaseOf(anchor.file) || anchor.file.isBaseOf(l.file))
 	switch {
 	case isBrokerChart(values):
 		return true
 	case !isMap(values) || isClient(values):
 		return false
-	case isBeside && (valuesName.MatchString(baseName(l.Name)) || firstChild(values, nodeGroups...) != nil):
+	case isBeside && (valuesName.MatchString(baseName(l.file.Name)) || firstChild(values, nodeGroups...) != nil):
 		return true
 	case path != nil: // an application may list the topics that it uses under the same key
 		return isBeside || child(values, "topics") == nil
 	}
 	hasBitnamiTag := strings.Contains(text(child(values, "image", "tag")), "-debian-")
 	return hasBitnamiTag || child(values, "provisioning") != nil || onlyScales(values, known) ||
-		replacesSettings(values, known, l.dir() == anchor.dir())
+		replacesSettings(values, known, l.file.dir() == anchor.file.dir())
 }
 
 // onlyScales reports whether values set the number of brokers of a chart with node groups, and have no key that it lacks.
@@ -179,14 +179,14 @@ func replacesSettings(values, known *yaml.Node, inSameDir bool) bool {
 // if there is nothing to merge or to compare.
 func (r *release) read() bool {
 	last := r.last()
-	if len(r.layers) == 1 && !last.set.options.Resources {
+	if len(r.layers) == 1 && !last.file.set.options.Resources {
 		return false
 	}
 	var before, merged *yaml.Node
 	var stages []*file
 	for _, l := range r.layers {
 		before, merged = merged, mergeValues(merged, l.root, r.replaced)
-		stages = append(stages, l.readAlone(merged, r.chart()))
+		stages = append(stages, l.file.readAlone(merged, r.chart()))
 	}
 	if !stages[len(stages)-1].isChart {
 		return false
@@ -197,18 +197,18 @@ func (r *release) read() bool {
 	if before != nil { // a file has no lines of another, so the earlier values get its first
 		merged = mergeValues(copyAt(before, last.root.Line), last.root, r.replaced)
 	}
-	last.readCharts(merged, r.chart())
-	if last.brokers == nil && slices.ContainsFunc(stages, func(f *file) bool { return f.brokers != nil }) {
-		last.addBroker("kafka", nil) // all their settings were replaced, so they have Kafka's defaults
+	last.file.readCharts(merged, r.chart())
+	if last.file.brokers == nil && slices.ContainsFunc(stages, func(f *file) bool { return f.brokers != nil }) {
+		last.file.addBroker("kafka", nil) // all their settings were replaced, so they have Kafka's defaults
 	}
 	for _, l := range r.layers {
-		r.markApplied(l.file, l.root, merged, last.used)
-		for key := range last.appliedText {
-			l.useText(key)
+		r.markApplied(l.file, l.root, merged, last.file.used)
+		for key := range last.file.appliedText {
+			l.file.useText(key)
 		}
 		if l.file != last.file {
-			l.isChart, l.doc.Supporting, last.doc.Supporting = true, true, true
-			l.warn(kafkaconf.Harmless, 0, "the file is merged into %s, as Helm does", safe(last.Name))
+			l.file.isChart, l.file.doc.Supporting, last.file.doc.Supporting = true, true, true
+			l.file.warn(kafkaconf.Harmless, 0, "the file is merged into %s, as Helm does", safe(last.file.Name))
 		}
 	}
 	return true

@@ -33,7 +33,7 @@ type Segment struct {
 
 // listing is the state of reading the output of ls -l.
 type listing struct {
-	*file
+	file     *file
 	segments map[string]map[int64]*Segment // by directory and base offset
 	log, all int64
 	inexact  bool // the sums are unknown
@@ -62,23 +62,23 @@ func (l *listing) add(listed kafkaconf.ListedFile) {
 	isSegment := err == nil && len(stem) == 20 && base >= 0
 	if written == "" {
 		if isSegment {
-			l.warn(kafkaconf.Incomplete, number, "skipped %s, because the line is not in the format of ls -l", safe(listed.Name))
+			l.file.warn(kafkaconf.Incomplete, number, "skipped %s, because the line is not in the format of ls -l", safe(listed.Name))
 			l.inexact = true
 		}
 		return
 	}
 	size, step, ok := kafkaconf.ParseListedSize(written, 1, false)
 	if !ok {
-		l.warn(kafkaconf.Incomplete, number, "skipped a line, because its size is not a number")
+		l.file.warn(kafkaconf.Incomplete, number, "skipped a line, because its size is not a number")
 		l.inexact = true
 		return
 	}
 	if step > 0 {
-		l.warn(kafkaconf.Harmless, number, "%s is rounded (±%s)", written, humanize.Bytes(uint64(step/2)))
+		l.file.warn(kafkaconf.Harmless, number, "%s is rounded (±%s)", written, humanize.Bytes(uint64(step/2)))
 		l.inexact = true
 	}
 	if size > math.MaxInt64-l.all {
-		l.warn(kafkaconf.Incomplete, number, "the sizes add up to more than %d bytes", int64(math.MaxInt64))
+		l.file.warn(kafkaconf.Incomplete, number, "the sizes add up to more than %d bytes", int64(math.MaxInt64))
 		l.inexact, l.all, l.log = true, 0, 0
 	}
 	l.all += size
@@ -130,16 +130,16 @@ func (l *listing) finish() {
 		} else {
 			l.inexact = true // the listing may be cut off
 		}
-		l.shape.Segments = append(l.shape.Segments, all...)
+		l.file.shape.Segments = append(l.file.shape.Segments, all...)
 		if topic, partition, ok := partitionOf(path.Base(dir)); ok {
-			l.doc.Sizes = append(l.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: topic, Partition: partition, Bytes: units.Bytes(sum)})
+			l.file.doc.Sizes = append(l.file.doc.Sizes, inventory.Size{Dir: path.Dir(dir), Topic: topic, Partition: partition, Bytes: units.Bytes(sum)})
 		} else {
-			l.doc.Segments = true
-			l.addRetired(dir, units.Bytes(sum), 0)
+			l.file.doc.Segments = true
+			l.file.addRetired(dir, units.Bytes(sum), 0)
 		}
 	}
 	if !l.inexact {
-		l.shape.Log, l.shape.Apparent = &l.log, &l.all
+		l.file.shape.Log, l.file.shape.Apparent = &l.log, &l.all
 	}
 }
 

@@ -76,7 +76,7 @@ func (m *metrics) brokerOf(labels map[string]string, pods podIDs) *int32 {
 		return id
 	}
 	if id := pods[p]; id != p.ordinal {
-		m.warn(kafkaconf.Harmless, 0, "the pods %s-N are numbered from broker %d, because other pods have the same ordinals; add a broker_id label for the real IDs",
+		m.file.warn(kafkaconf.Harmless, 0, "the pods %s-N are numbered from broker %d, because other pods have the same ordinals; add a broker_id label for the real IDs",
 			safe(p.group), id-p.ordinal)
 	}
 	return new(pods[p])

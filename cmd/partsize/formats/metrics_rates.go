@@ -54,7 +54,7 @@ func (m *metrics) sourceOf(s *timeSeries, growth int) rateSource {
 	case strings.HasSuffix(s.name, "_total"), strings.HasSuffix(s.name, "_count"):
 		return fromCounter
 	case growth >= 0: // exporters publish a meter without an attribute as a counter or as a rate
-		m.warn(kafkaconf.Harmless, 0, "%s is read as a counter, because it rarely falls", safe(s.name))
+		m.file.warn(kafkaconf.Harmless, 0, "%s is read as a counter, because it rarely falls", safe(s.name))
 		return fromCounter
 	}
 	return fromOneMinute
@@ -150,27 +150,27 @@ func (m *metrics) addRates() error {
 	for _, topic := range slices.Sorted(maps.Keys(topics)) {
 		first := topics[topic][0]
 		if best[topic] == noRate {
-			m.warn(kafkaconf.Harmless, 0, "the BytesIn counters are not applied; one sample of a counter does not give a rate")
+			m.file.warn(kafkaconf.Harmless, 0, "the BytesIn counters are not applied; one sample of a counter does not give a rate")
 			continue
 		}
 		if first.name == "" && first.labels["name"] == "" {
-			m.warn(kafkaconf.Harmless, 0, "the response has no metric name, so its values are read as bytes written per second, as from rate() of BytesInPerSec")
+			m.file.warn(kafkaconf.Harmless, 0, "the response has no metric name, so its values are read as bytes written per second, as from rate() of BytesInPerSec")
 		}
 		rate, seconds := sumRates(topics[topic], best[topic])
 		if err := checkRate(topics[topic], rate); err != nil {
 			return fmt.Errorf("line %d: topic %s %w", first.line, safe(topic), err)
 		}
 		longest = max(longest, seconds)
-		m.doc.Rates = append(m.doc.Rates, inventory.Rate{
+		m.file.doc.Rates = append(m.file.doc.Rates, inventory.Rate{
 			Topic: topic, BytesPerSecond: int64(math.Round(min(rate, 1<<53))), Line: int64(first.line),
 		})
 	}
 	switch {
 	case longest > 0:
-		m.warn(kafkaconf.Harmless, 0, "the throughput is the average over %s; if the retention is shorter than the busy periods, use a traffic series in CSV",
+		m.file.warn(kafkaconf.Harmless, 0, "the throughput is the average over %s; if the retention is shorter than the busy periods, use a traffic series in CSV",
 			units.Millis(longest*1000))
-	case m.doc.Rates != nil:
-		m.warn(kafkaconf.Incomplete, 0, "BytesInPerSec is a snapshot and covers only the brokers in this file")
+	case m.file.doc.Rates != nil:
+		m.file.warn(kafkaconf.Incomplete, 0, "BytesInPerSec is a snapshot and covers only the brokers in this file")
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 
 // describer describes the resources of a file, after all files have been read.
 type describer struct {
-	*file
+	file          *file
 	mentionsKafka bool // the file has one of Kafka's words
 	// accounted are the nodes of all files that a reader has applied, or that another resource has.
 	accounted map[*yaml.Node]bool
@@ -42,13 +42,13 @@ func (s *fileSet) describeResources() {
 		}
 	}
 	for _, d.file = range s.files {
-		d.mentionsKafka = d.declaresStorage() || hasKafkaWord(d.Body)
+		d.mentionsKafka = d.file.declaresStorage() || hasKafkaWord(d.file.Body)
 		d.describeSettings()
-		for _, root := range d.roots {
+		for _, root := range d.file.roots {
 			d.describeDocument(root)
 		}
-		if d.err != nil && d.roots == nil && d.mentionsKafka {
-			d.addResource(inventory.Resource{Fields: []inventory.Field{{Value: withoutComments(d.Body)}}}, 0)
+		if d.file.err != nil && d.file.roots == nil && d.mentionsKafka {
+			d.file.addResource(inventory.Resource{Fields: []inventory.Field{{Value: withoutComments(d.file.Body)}}}, 0)
 		}
 	}
 }
@@ -60,24 +60,24 @@ func (f *file) addResource(r inventory.Resource, line int) {
 
 // describeSettings adds the settings of the brokers and of each topic, including those that Partsize does not know.
 func (d describer) describeSettings() {
-	for _, b := range d.brokers {
+	for _, b := range d.file.brokers {
 		r := inventory.Resource{Tool: inventory.ToolKafka, Fields: settingFields(b.given)}
-		if d.wholeBrokers {
+		if d.file.wholeBrokers {
 			r.Role, r.Address = inventory.RolePart, b.name
 		}
-		d.addResource(r, 0)
-		if len(d.brokers) > 1 { // where the groups differ, only one value is applied
-			differing := slices.DeleteFunc(slices.Clone(b.given), func(s kafkaconf.Setting) bool { return !d.affectsStorage(s.Key) || d.isShared(s) })
-			d.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the settings of " + b.name, Fields: settingFields(differing)}, 0)
+		d.file.addResource(r, 0)
+		if len(d.file.brokers) > 1 { // where the groups differ, only one value is applied
+			differing := slices.DeleteFunc(slices.Clone(b.given), func(s kafkaconf.Setting) bool { return !d.file.affectsStorage(s.Key) || d.file.isShared(s) })
+			d.file.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the settings of " + b.name, Fields: settingFields(differing)}, 0)
 		}
 	}
-	if d.clusterWide != nil {
-		d.addResource(inventory.Resource{Tool: inventory.ToolKafka, Fields: settingFields(d.clusterWide)}, 0)
+	if d.file.clusterWide != nil {
+		d.file.addResource(inventory.Resource{Tool: inventory.ToolKafka, Fields: settingFields(d.file.clusterWide)}, 0)
 	}
-	for _, t := range d.topics {
-		d.addResource(inventory.Resource{
+	for _, t := range d.file.topics {
+		d.file.addResource(inventory.Resource{
 			Tool: inventory.ToolKafka, Role: inventory.RolePart, Address: "topic " + t.Name, Fields: settingFields(t.Settings),
-		}, int(d.topicLines[t.Name]))
+		}, int(d.file.topicLines[t.Name]))
 	}
 }
 
@@ -111,17 +111,17 @@ func hasKafkaWord(text string) bool {
 func (d describer) describeDocument(root *yaml.Node) {
 	switch {
 	case firstChild(root, "terraform_version", "format_version") != nil: // a plan or a state
-		for _, t := range d.topics {
-			d.addResource(inventory.Resource{Tool: inventory.ToolTerraform, Topic: t.Name}, root.Line)
+		for _, t := range d.file.topics {
+			d.file.addResource(inventory.Resource{Tool: inventory.ToolTerraform, Topic: t.Name}, root.Line)
 		}
-		for _, manifest := range d.manifests { // Terraform only hands them to an operator
+		for _, manifest := range d.file.manifests { // Terraform only hands them to an operator
 			d.describeObject(manifest, "")
 		}
 		for _, change := range items(child(root, "resource_changes")) {
 			d.describePlanned(change)
 		}
-	case d.accounted[root] || len(d.doc.Sizes)+len(d.doc.Rates)+len(d.doc.Loads) > 0:
-	case d.isKustomization(root) && !strings.Contains(apiGroup(root), "fluxcd"):
+	case d.accounted[root] || len(d.file.doc.Sizes)+len(d.file.doc.Rates)+len(d.file.doc.Loads) > 0:
+	case d.file.isKustomization(root) && !strings.Contains(apiGroup(root), "fluxcd"):
 		d.describeKustomization(root)
 	case kindOf(root) != "" && firstChild(root, "apiVersion", "spec", "items") != nil:
 		d.describeObject(root, "")
@@ -133,15 +133,15 @@ func (d describer) describeDocument(root *yaml.Node) {
 		d.describeCompose(root, child(root, "services"))
 	case isComposeV1(root):
 		d.describeCompose(nil, root)
-	case d.doc.Err == nil:
+	case d.file.doc.Err == nil:
 		d.describeValues(root)
-	case toolConfig.MatchString(baseName(d.Name)):
-	case !d.readDirs[d.dir()] && !strings.Contains(d.Name, ".tfvars") && !isKafkaChart(baseName(d.dir())) &&
+	case toolConfig.MatchString(baseName(d.file.Name)):
+	case !d.readDirs[d.file.dir()] && !strings.Contains(d.file.Name, ".tfvars") && !isKafkaChart(baseName(d.file.dir())) &&
 		!(d.mentionsKafka && mentionsStorage(d.unread(root))):
-	case valuesName.MatchString(baseName(d.Name)) || baseName(d.Name) == "Chart.yaml":
+	case valuesName.MatchString(baseName(d.file.Name)) || baseName(d.file.Name) == "Chart.yaml":
 		d.describeValues(root)
 	default: // its keys are the user's own, so none is known to be harmless
-		d.addResource(inventory.Resource{Fields: []inventory.Field{{Value: fieldsText(d.unread(root))}}}, 0)
+		d.file.addResource(inventory.Resource{Fields: []inventory.Field{{Value: fieldsText(d.unread(root))}}}, 0)
 	}
 }
 
@@ -152,12 +152,12 @@ func (d describer) describeValues(root *yaml.Node) {
 	if len(subcharts) > 0 && !isBrokerChart(root) {
 		charts = subcharts
 		for _, key := range keys("global zookeeper cp-zookeeper") {
-			d.addResource(inventory.Resource{Fields: d.unread(child(root, key), key)}, root.Line)
+			d.file.addResource(inventory.Resource{Fields: d.unread(child(root, key), key)}, root.Line)
 		}
 	}
 	for _, c := range charts {
 		d.describeChart(c.values)
-		d.addResource(inventory.Resource{Fields: d.unread(c.values, c.path...)}, root.Line)
+		d.file.addResource(inventory.Resource{Fields: d.unread(c.values, c.path...)}, root.Line)
 	}
 }
 
@@ -194,7 +194,7 @@ func (d describer) describeChart(values *yaml.Node) {
 	}
 	for _, topic := range items(topics) {
 		name := text(child(topic, "name"))
-		d.addResource(inventory.Resource{
+		d.file.addResource(inventory.Resource{
 			Tool: inventory.ToolHelm, Role: inventory.RolePart, Address: "provisioned topic " + name, Topic: name,
 			Fields: d.unread(topic), Retained: true, Unmanaged: true,
 		}, topic.Line)
@@ -220,26 +220,26 @@ func (f *file) describeCreated(t declaredTopic) {
 
 // describeCompose describes the services that run brokers or the metadata quorum, or create topics, and the top level if there are any.
 func (d describer) describeCompose(root, services *yaml.Node) {
-	lookup := d.interpolation(services)
+	lookup := d.file.interpolation(services)
 	found := false
 	for name, service := range pairs(services) {
 		r := inventory.Resource{Address: "service " + name.Value, Fields: d.unread(service)}
 		for i := range r.Fields {
 			r.Fields[i].Value, _, _ = interpolate(r.Fields[i].Value, lookup)
 		}
-		if d.hasBrokerGroup(r.Address) {
+		if d.file.hasBrokerGroup(r.Address) {
 			r.Role = inventory.RoleBrokers
 		}
 		// An override file may have only a part of a broker's service.
-		isPart := child(service, "image") == nil && d.set.hasBrokerGroup(r.Address)
+		isPart := child(service, "image") == nil && d.file.set.hasBrokerGroup(r.Address)
 		if r.Role != "" || isPart || mentionsStorage(r.Fields) || runsQuorum(r.Fields) {
-			d.addResource(r, name.Line)
+			d.file.addResource(r, name.Line)
 			found = true
 		}
 	}
 	for key, value := range pairs(root) {
 		if found && value != services && !strings.HasPrefix(key.Value, "x-") { // an extension counts where it is used
-			d.addResource(inventory.Resource{Fields: d.unread(value, key.Value)}, key.Line)
+			d.file.addResource(inventory.Resource{Fields: d.unread(value, key.Value)}, key.Line)
 		}
 	}
 }

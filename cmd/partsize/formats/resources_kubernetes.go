@@ -45,7 +45,7 @@ func (d describer) describeObject(root *yaml.Node, kind string) {
 		r.Tool = inventory.ToolStrimzi
 	}
 	switch {
-	case kind == "KafkaTopic" || kind == "Topic" && d.topics != nil:
+	case kind == "KafkaTopic" || kind == "Topic" && d.file.topics != nil:
 		d.describeTopicObject(&r, root)
 	case kind == "Kafka" || kind == "KafkaCluster":
 		d.describeKafka(&r, root)
@@ -57,7 +57,7 @@ func (d describer) describeObject(root *yaml.Node, kind string) {
 		if strings.Contains(joined(child(spec, "roles")), "controller") {
 			d.describeQuorum(child(spec, "replicas"), name, root.Line)
 		}
-	case slices.Contains(workloadKinds, kind) && (d.pools[name] || d.hasBrokerGroup(name)):
+	case slices.Contains(workloadKinds, kind) && (d.pools[name] || d.file.hasBrokerGroup(name)):
 		r.Role = inventory.RoleBrokers
 		d.describeClaims(inventory.ToolStatefulSet, name, child(spec, "volumeClaimTemplates"), "volumeClaimTemplates", root.Line)
 	case !d.mayAffectKafka(root, kind):
@@ -75,13 +75,13 @@ func (d describer) describeObject(root *yaml.Node, kind string) {
 	if strings.HasPrefix(kind, "KafkaMirrorMaker") {
 		r.Fields = slices.DeleteFunc(r.Fields, func(f inventory.Field) bool { return !selectsCopies.MatchString(f.Path[len(f.Path)-1]) })
 	}
-	d.addResource(r, root.Line)
+	d.file.addResource(r, root.Line)
 }
 
 // describeQuorum adds a pool to the metadata quorum. count is its number of nodes if they are brokers too, or else nil.
 func (d describer) describeQuorum(count *yaml.Node, pool string, line int) {
 	fields := appendFields(nil, count, []string{"nodes", "[" + safe(pool) + "]"}, nil)
-	d.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the metadata quorum", Fields: fields}, line)
+	d.file.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the metadata quorum", Fields: fields}, line)
 }
 
 // selectsCopies matches the keys that decide what MirrorMaker copies, where to, and with which configs. The others tune a client.
@@ -94,11 +94,11 @@ func (d describer) mayAffectKafka(root *yaml.Node, kind string) bool {
 	}
 	fields := appendFields(nil, root, nil, nil)
 	switch {
-	case mentionsStorage(fields) || runsQuorum(fields) || d.mountsControllerConfig(child(root, "spec", "template", "spec")) || d.deploysKafkaChart(root):
+	case mentionsStorage(fields) || runsQuorum(fields) || d.file.mountsControllerConfig(child(root, "spec", "template", "spec")) || d.file.deploysKafkaChart(root):
 		return true
 	case slices.Contains(workloadKinds, kind) || kind == "Secret": // the reader has found no broker in a workload
 		return false
-	case kind == "ConfigMap" && d.set.clusters.declared != nil: // an operator takes the brokers' settings from its own resource
+	case kind == "ConfigMap" && d.file.set.clusters.declared != nil: // an operator takes the brokers' settings from its own resource
 		return topicWord.MatchString(nameOf(root))
 	case slices.Contains(scalerKinds, kind):
 		return d.pools[text(child(root, "spec", "scaleTargetRef", "name"))]
@@ -118,7 +118,7 @@ func (d describer) describeTopicObject(r *inventory.Resource, root *yaml.Node) {
 	r.Role = inventory.RolePart
 	name := cmp.Or(text(firstChild(child(root, "spec"), anyTopic.name...)), nameOf(root))
 	for _, name := range []string{name, namespaceOf(root) + "." + name} { // Nais prefixes the namespace
-		if _, counted := d.topicLines[name]; counted {
+		if _, counted := d.file.topicLines[name]; counted {
 			r.Topic = name
 		}
 	}
@@ -149,7 +149,7 @@ func (d describer) describeKafka(r *inventory.Resource, root *yaml.Node) {
 	}
 	if d.pools[nameOf(root)] {
 		d.describeStrimziStorage(nameOf(root), child(kafka, "storage"))
-	} else if len(d.set.nodePools) > 0 { // Strimzi ignores them
+	} else if len(d.file.set.nodePools) > 0 { // Strimzi ignores them
 		d.accounted[child(kafka, "storage")] = true
 		d.accounted[child(kafka, "replicas")] = true
 	}
@@ -158,7 +158,7 @@ func (d describer) describeKafka(r *inventory.Resource, root *yaml.Node) {
 	}
 	if tiered := child(kafka, "tieredStorage"); tiered != nil {
 		fields := appendFields(nil, tiered, keys("spec kafka tieredStorage"), nil)
-		d.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the remote storage of " + r.Address, Fields: fields}, tiered.Line)
+		d.file.addResource(inventory.Resource{Role: inventory.RolePart, Address: "the remote storage of " + r.Address, Fields: fields}, tiered.Line)
 	}
 }
 
@@ -173,7 +173,7 @@ func (d describer) describeStrimziStorage(pool string, storage *yaml.Node) {
 				r.Fields = appendFields(r.Fields, value, []string{safe(key.Value)}, nil)
 			}
 		}
-		d.addResource(r, volume.Line)
+		d.file.addResource(r, volume.Line)
 	}
 	if storage == nil {
 		return
@@ -196,7 +196,7 @@ func (d describer) describeClaims(tool inventory.Tool, pool string, claims *yaml
 	isDefault := func(field inventory.Field) bool {
 		return slices.Contains(field.Path, "enabled") && field.Value == "true"
 	}
-	d.addResource(inventory.Resource{
+	d.file.addResource(inventory.Resource{
 		Tool: tool, Role: inventory.RolePart, Address: "the volume claims of " + safe(pool), Pool: pool, Fields: slices.DeleteFunc(fields, isDefault),
 	}, line)
 	d.accounted[claims] = true
@@ -208,13 +208,13 @@ func (d describer) describeKustomization(root *yaml.Node) {
 		name := cmp.Or(text(child(n, "path")), text(n))
 		body := cmp.Or(text(child(n, "patch")), text(n)) + "\nkind: " + text(child(n, "target", "kind"))
 		isInline := child(n, "patch") != nil || strings.Contains(name, "\n")
-		if d.paths[path.Join(d.dir(), name)] || isInline && !kafkaKind.MatchString(body) {
+		if d.paths[path.Join(d.file.dir(), name)] || isInline && !kafkaKind.MatchString(body) {
 			d.accounted[n] = true
 		}
 	}
 	fields := d.unread(root)
-	if d.set.kafkaDirs[d.dir()] || hasKafkaWord(fieldsText(fields)) || d.includesKafka(root) {
-		d.addResource(inventory.Resource{Fields: fields}, root.Line)
+	if d.file.set.kafkaDirs[d.file.dir()] || hasKafkaWord(fieldsText(fields)) || d.file.includesKafka(root) {
+		d.file.addResource(inventory.Resource{Fields: fields}, root.Line)
 	}
 }
 

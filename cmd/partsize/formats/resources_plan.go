@@ -39,7 +39,7 @@ func (d describer) describePlanned(change *yaml.Node) {
 	case kind.isTopic:
 		r.Topic = cmp.Or(text(child(values, kind.arguments[0])), text(child(change, "name")))
 	}
-	d.addResource(r, change.Line)
+	d.file.addResource(r, change.Line)
 }
 
 // plansKafka is [file.deploysKafka] for an entry of a plan. It includes the types that are named after Kafka.

@@ -29,11 +29,11 @@ type Card struct {
 // request returns the request for the card with the reader's edits. Another address discards them.
 func (c *Card) request(p *ui.Page) view.Request {
 	name := cmp.Or(ui.If(p.Embed.Has(link.PartMetadata), link.PartMetadata), ui.If(p.Embed.Has(link.PartLog), link.PartLog))
-	state := p.Scenario()
+	state := p.Store.Scenario()
 	r := view.Request{Item: name, Settings: state.Entered(), Options: state.Options.With(link.Theme, p.Embed.Theme)}
 	r.Options = r.Options.With(view.CardFields, chosenFields(p))
-	if name == link.PartLog && p.Cursor != view.AutoCursor {
-		r.Options = r.Options.With(link.At, p.Cursor.Text())
+	if name == link.PartLog && p.Store.Cursor != view.AutoCursor {
+		r.Options = r.Options.With(link.At, p.Store.Cursor.Text())
 	}
 	if !store.SameRequest(r, c.authored) {
 		c.authored, c.edits = r, nil
@@ -58,11 +58,11 @@ func (c *Card) request(p *ui.Page) view.Request {
 // Render draws the card. Until the first answer it has no height, which tells web/card.js to keep the static picture.
 func (c *Card) Render(p *ui.Page) any {
 	r := c.request(p)
-	result := p.Use(view.CardPanel, r)
-	if result.Data == nil && (p.Busy() || !app.IsClient) {
+	result := p.Store.Use(view.CardPanel, r)
+	if result.Data == nil && (p.Store.Busy() || !app.IsClient) {
 		return nil
 	}
-	problems := p.LinkProblems
+	problems := p.Store.LinkProblems
 	if result.Data != nil {
 		if len(problems)+len(result.Data.Problems) == 0 {
 			c.shown = result.Data
@@ -71,7 +71,7 @@ func (c *Card) Render(p *ui.Page) any {
 			problems = slices.Concat(problems, result.Data.Problems)
 		}
 	}
-	notices := p.Status()
+	notices := p.Store.Status()
 	for _, problem := range problems[:min(len(problems), 3)] {
 		notices = append(notices, view.Noticef(view.Error, "%s", p.NoteProblem("", c.withLabel(problem))))
 	}
@@ -96,25 +96,25 @@ func failedCard(notices []view.Notice) ui.Node {
 
 // cardFields draws the usual fields of a partition's card. They edit the scenario itself, as the form of the page does.
 func cardFields(p *ui.Page, metadata bool) ui.Node {
-	keys := slices.DeleteFunc(cardKeys(p, metadata), p.IsLocked)
+	keys := slices.DeleteFunc(cardKeys(p, metadata), p.Store.IsLocked)
 	return ui.El("div.card-fields", ui.Each(keys, func(key string) ui.Node { return cardField(p, key) }), OpenLink(p))
 }
 
 // LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
 func LogCard(p *ui.Page, parts Parts) any {
 	row := parts.Part(p, link.PartLog)
-	hasAnswer := p.Shown(view.FramePanel).Data != nil
-	if !hasAnswer && (p.Busy() || !app.IsClient) {
+	hasAnswer := p.Store.Shown(view.FramePanel).Data != nil
+	if !hasAnswer && (p.Store.Busy() || !app.IsClient) {
 		return nil
 	}
-	problems := slices.DeleteFunc(p.Notices(), func(n view.Notice) bool { return n.Level != view.Error && n.Level != view.Progress })
+	problems := slices.DeleteFunc(p.Store.Notices(), func(n view.Notice) bool { return n.Level != view.Error && n.Level != view.Progress })
 	for i := range problems {
 		problems[i].Actions = p.Usable(problems[i].Actions)
 	}
 	if !hasAnswer && len(problems) > 0 {
 		return failedCard(problems)
 	}
-	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.IsTiered()))
+	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.Store.IsTiered()))
 }
 
 // shortLabels fit above a field that is 80 pixels wide.
@@ -125,26 +125,26 @@ var shortLabels = map[string]string{
 }
 
 func cardField(p *ui.Page, key string) ui.Node {
-	f := p.Field(key)
+	f := p.Store.Field(key)
 	return ui.El("label", ui.El("span", cmp.Or(shortLabels[key], f.Label)),
 		ui.Input(f.ID, key, f.Text, "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
 }
 
 // cardKeys returns the three inputs that a partition's card depends on most.
 func cardKeys(p *ui.Page, metadata bool) []string {
-	throughput := p.ThroughputKey(store.PerPartition)
-	authored := p.Home
+	throughput := p.Store.ThroughputKey(store.PerPartition)
+	authored := p.Store.Home
 	if !authored.HasThroughput() { // a measured size takes its place
 		throughput = homeHas(p, store.TopicSize, homeHas(p, store.PartitionSize, throughput))
 	}
 	switch {
 	case metadata:
 		return []string{view.MetadataRetention, "retention.ms", throughput}
-	case !authored.HasThroughput() && view.InstanceOf(p.Options).Limits().Scope == view.ReservedStorage:
+	case !authored.HasThroughput() && view.InstanceOf(p.Store.Options).Limits().Scope == view.ReservedStorage:
 		return []string{"retention.bytes", "segment.bytes", "partitions"} // the terms of the reservation
-	case p.ViewName() == link.TieredView:
+	case p.Store.ViewName() == link.TieredView:
 		return []string{throughput, "local.retention.ms", "retention.ms"}
-	case p.IsCompacted():
+	case p.Store.IsCompacted():
 		return []string{throughput, "record.keys", "segment.bytes"}
 	}
 	return []string{throughput, "retention.ms", homeHas(p, "retention.bytes", "segment.bytes")}
@@ -152,7 +152,7 @@ func cardKeys(p *ui.Page, metadata bool) []string {
 
 // homeHas returns key if the author of the embed set it. A field must not vanish when a reader clears it.
 func homeHas(p *ui.Page, key, otherwise string) string {
-	if p.Home.IsSet(key) {
+	if p.Store.Home.IsSet(key) {
 		return key
 	}
 	return otherwise

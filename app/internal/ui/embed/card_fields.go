@@ -23,7 +23,7 @@ func chosenFields(p *ui.Page) string {
 
 // hasDefaultFields reports whether the page is the card of a plan whose author has chosen no fields.
 func hasDefaultFields(p *ui.Page) bool {
-	return chosenFields(p) == "" && view.IsPlan(p.ViewName()) && !p.Embed.Has(link.PartLog) && !p.Embed.Has(link.PartMetadata)
+	return chosenFields(p) == "" && view.IsPlan(p.Store.ViewName()) && !p.Embed.Has(link.PartLog) && !p.Embed.Has(link.PartMetadata)
 }
 
 // sameInputs are the keys under which an author can lock one input.
@@ -33,8 +33,10 @@ var sameInputs = [][]string{
 
 // isDropped reports whether a default field is locked. An author who names a field means it.
 func isDropped(p *ui.Page, f view.CardField) bool {
-	locksIt := func(keys []string) bool { return slices.Contains(keys, f.Key) && slices.ContainsFunc(keys, p.IsLocked) }
-	return hasDefaultFields(p) && (p.IsLocked(f.Key) || slices.ContainsFunc(sameInputs, locksIt))
+	locksIt := func(keys []string) bool {
+		return slices.Contains(keys, f.Key) && slices.ContainsFunc(keys, p.Store.IsLocked)
+	}
+	return hasDefaultFields(p) && (p.Store.IsLocked(f.Key) || slices.ContainsFunc(sameInputs, locksIt))
 }
 
 // PlaysLog reports whether the page is the card of [LogCard]. With chosen fields, the log is a picture below its headline.
@@ -49,7 +51,7 @@ func (c *Card) Handle(p *ui.Page, e ui.Event) bool {
 	}
 	if e.Act == ui.ActInput || e.Act == view.ActFix {
 		c.edits = append(c.edits.Without(e.Key), view.Pair{Key: e.Key, Value: e.Value})
-		p.Resume()
+		p.Store.Resume()
 	}
 	return true
 }
@@ -58,7 +60,7 @@ func (c *Card) Handle(p *ui.Page, e ui.Event) bool {
 func (c *Card) renderChosen(p *ui.Page, r view.Request, isCurrent, isInvalid bool) any {
 	var fixes []view.Action
 	if isCurrent {
-		if result := p.Use(view.CardFixesPanel, r); result.Data != nil && !result.Stale {
+		if result := p.Store.Use(view.CardFixesPanel, r); result.Data != nil && !result.Stale {
 			fixes = *result.Data
 		}
 		c.valid = c.edits

@@ -19,7 +19,7 @@ type Parts interface {
 
 // ShowsParts reports whether the page shows parts, and not a whole view.
 func ShowsParts(p *ui.Page) bool {
-	return !showsSections(p) && (p.ViewName() == link.PartitionView || p.Embed.IsTiered() || p.Embed.Has(link.PartLog))
+	return !showsSections(p) && (p.Store.ViewName() == link.PartitionView || p.Embed.IsTiered() || p.Embed.Has(link.PartLog))
 }
 
 func showsSections(p *ui.Page) bool { return slices.ContainsFunc(link.ViewParts, p.Embed.Has) }
@@ -42,11 +42,11 @@ func Sections(p *ui.Page, layout ui.Layout) (content []any) {
 
 // inputList names the scenario for a reader who cannot see the form.
 func inputList(p *ui.Page) any {
-	state := view.Sanitize(p.Scenario())
+	state := view.Sanitize(p.Store.Scenario())
 	pairs := state.Entered()
-	switch p.ViewName() {
+	switch p.Store.ViewName() {
 	case link.SizingView:
-		pairs = slices.Concat(pairs.Without(p.UnusedKey()), state.Options.Only(link.SizingKeys...).Without(link.SolveFor), state.Options.Only(link.InstanceKeys...))
+		pairs = slices.Concat(pairs.Without(p.Store.UnusedKey()), state.Options.Only(link.SizingKeys...).Without(link.SolveFor), state.Options.Only(link.InstanceKeys...))
 	case link.ServiceView:
 		pairs = append(pairs, state.Options.Only(link.InstanceKeys...).Without(link.Service, link.Plan)...)
 	case link.ClusterView:
@@ -82,7 +82,7 @@ func RenderParts(p *ui.Page, parts Parts) (content []any) {
 }
 
 // OpenLink returns a link to the full page with the same scenario.
-func OpenLink(p *ui.Page) ui.Node { return openLink(p, p.Link()) }
+func OpenLink(p *ui.Page) ui.Node { return openLink(p, p.Store.Link()) }
 
 func openLink(p *ui.Page, fragment string) ui.Node {
 	return ui.El("p.cap.whole", ui.Attrs{"class", ui.If(p.Embed.Opaque, "opaque")}, ui.Anchor("./#"+cmp.Or(fragment, view.DefaultLink), "Open in Partsize"))

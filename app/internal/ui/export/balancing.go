@@ -32,23 +32,23 @@ type balancing struct {
 
 // balances reports whether the dialog's format carries out the placement of a plan.
 func (m *Menu) balances(p *ui.Page) bool {
-	creates := m.format == view.ExportCommand && !view.HasToday(p.Plan)
-	return p.ShowsPlan() && (creates || m.format == view.ExportMoves) && placesReplicas(p) && !m.balancing.skipped
+	creates := m.format == view.ExportCommand && !view.HasToday(p.Store.Plan)
+	return p.Store.ShowsPlan() && (creates || m.format == view.ExportMoves) && placesReplicas(p) && !m.balancing.skipped
 }
 
 // placesReplicas reports whether the answer on screen holds only after some moves, or with assigned brokers.
 func placesReplicas(p *ui.Page) bool {
 	exportsMoves := func(a view.Action) bool { return a.Act == view.ActExport && a.Value == view.ExportMoves }
-	return p.ShowsBalanced() || slices.ContainsFunc(p.ShownPlan().Data.Actions, exportsMoves)
+	return p.Store.ShowsBalanced() || slices.ContainsFunc(p.Store.ShownPlan().Data.Actions, exportsMoves)
 }
 
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
-	anyTitle := cmp.Or(ui.If(p.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
+	anyTitle := cmp.Or(ui.If(p.Store.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
 	b := &m.balancing
-	result := p.Use(view.BalancingPanel, p.BalancingRequest())
+	result := p.Store.Use(view.BalancingPanel, p.Store.BalancingRequest())
 	b.shown = nil
-	if result.Stale || p.AwaitsFiles() || m.content.blocked != "" {
-		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Status(), ui.Notice))
+	if result.Stale || p.Store.AwaitsFiles() || m.content.blocked != "" {
+		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Store.Status(), ui.Notice))
 	}
 	out := result.Data
 	b.shown = out
@@ -74,24 +74,24 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
 		ui.When(undo != nil, ui.El("details", ui.El("summary", "To undo the configs"), p.UndoCommands(undo))), // open, it looks like the last step
-		ui.When(out.NeedsScan && !view.HasToday(p.Plan), alternatives(p)),
+		ui.When(out.NeedsScan && !view.HasToday(p.Store.Plan), alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 
 // waitingText says why the dialog has no steps.
 func (c *content) waitingText(p *ui.Page) string {
-	return cmp.Or(ui.If(p.Busy(), "Calculating…"), c.blocked)
+	return cmp.Or(ui.If(p.Store.Busy(), "Calculating…"), c.blocked)
 }
 
 func (b *balancing) notices(p *ui.Page) ui.Node {
 	out := b.shown
 	warning := func(text string) ui.Node { return ui.Notice(view.Noticef(view.Warning, "%s", text)) }
 	missing := warning
-	if out.NeedsScan && len(p.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
+	if out.NeedsScan && len(p.Store.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
 		missing = func(text string) ui.Node { return ui.El("p", text) }
 	}
 	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"},
-		ui.Each(p.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Plan, out), ui.Each(out.Missing, missing)))
+		ui.Each(p.Store.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Store.Plan, out), ui.Each(out.Missing, missing)))
 }
 
 // step draws a step. Of a script it shows the first command, and of any other file the name.
@@ -142,7 +142,7 @@ func commandsOf(script string) []string {
 // alternatives draws what somebody without a cluster, or without kafka-topics.sh, can do.
 func alternatives(p *ui.Page) ui.Node {
 	var instead any
-	if more := p.ShownPlan().Data.MorePartitions; more != nil {
+	if more := p.Store.ShownPlan().Data.MorePartitions; more != nil {
 		instead = ui.El("p", "Strimzi and Terraform cannot assign replicas.", " ",
 			ui.Button(".bare", view.Action{Label: "Add partitions instead.", Act: actInstead, Value: more.Action.Value}), " ", more.Outcome)
 	}
@@ -163,7 +163,7 @@ func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
 		p.Focus("export-copy")
 	case e.Act == actInstead:
 		browser.CloseDialog(dialogID)
-		p.SetFields("", link.Decode(e.Value)...)
+		p.Store.SetFields("", link.Decode(e.Value)...)
 	case e.Act == actSaveStep && hasStep:
 		step := b.shown.Steps[index]
 		browser.Download(step.File, "application/octet-stream", step.Code) // the commands need exactly this name

@@ -52,27 +52,27 @@ const invalidInput = "Correct the input first. The result on screen is not for t
 
 // collect returns the content of the view that was just rendered. result may be nil.
 func collect(p *ui.Page, result *view.Result) *content {
-	shared := p.SharedLink()
+	shared := p.Store.SharedLink()
 	state := shared.With(link.At, "")
 	c := &content{
-		request: view.Request{Settings: p.Valid, Options: state.Options.With(link.Try, p.ValidTry())}, formats: configFormats, dataNote: "one partition",
+		request: view.Request{Settings: p.Store.Valid, Options: state.Options.With(link.Try, p.Store.ValidTry())}, formats: configFormats, dataNote: "one partition",
 		link: shared, result: result, inputs: state.Entered(), stale: result == nil || shared.IsPending(), data: view.DataPanel, config: view.ConfigPanel,
 	}
-	switch p.ViewName() {
+	switch p.Store.ViewName() {
 	case view.RunningView:
 		c.addRunning(p)
 		return c
 	case link.SizingView, link.ServiceView, link.ClusterView:
 		c.addPlan(p)
 	default:
-		if p.IsTiered() || p.ViewName() == link.TieredView {
+		if p.Store.IsTiered() || p.Store.ViewName() == link.TieredView {
 			c.addTiered(p, state.Options)
 		} else {
 			c.addPartition(p)
 		}
 		shown(c, p, view.LogPanel)
 	}
-	if shown(c, p, view.BriefPanel); !p.IsValid() || p.ShowsOneTopic() && len(p.Tried()) > 0 && p.ValidTry() == "" {
+	if shown(c, p, view.BriefPanel); !p.Store.IsValid() || p.Store.ShowsOneTopic() && len(p.Store.Tried()) > 0 && p.Store.ValidTry() == "" {
 		c.blocked = invalidInput
 	} else if c.stale && c.blocked == "" {
 		c.blocked = "Export is available when the simulation has finished."
@@ -82,15 +82,15 @@ func collect(p *ui.Page, result *view.Result) *content {
 
 // shown returns a panel's data, or its zero value if the panel is not on screen.
 func shown[T any](c *content, p *ui.Page, panel view.Panel[T]) *T {
-	r := p.Shown(panel)
+	r := p.Store.Shown(panel)
 	c.stale = c.stale || r.Stale
 	return cmp.Or(r.Data, new(T))
 }
 
 // needed is like [shown], but requests a panel that is in a closed fold.
 func needed[T any](c *content, p *ui.Page, panel view.Panel[T], r view.Request) *T {
-	if onScreen := p.Shown(panel); onScreen.Data == nil && !onScreen.Stale {
-		p.Use(panel, r)
+	if onScreen := p.Store.Shown(panel); onScreen.Data == nil && !onScreen.Stale {
+		p.Store.Use(panel, r)
 	}
 	return shown(c, p, panel)
 }
@@ -120,13 +120,13 @@ func (c *content) addTimeline(title string, t *view.Timeline, s *view.Segments) 
 
 func (c *content) addPartition(p *ui.Page) {
 	shown(c, p, view.AnswerPanel)
-	r := p.RangeRequest(append([]string{link.Baseline}, link.ServiceKeys...)...)
+	r := p.Store.RangeRequest(append([]string{link.Baseline}, link.ServiceKeys...)...)
 	c.addTimeline("Disk usage per partition", needed(c, p, view.ChartPanel, r), needed(c, p, view.SegmentsPanel, r))
 }
 
 func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 	lanes, m := &view.Lanes{}, shown(c, p, view.MetadataPanel)
-	if r := p.RangeRequest(); needed(c, p, view.TieredPanel, p.Request()).Disabled == nil && !c.stale {
+	if r := p.Store.RangeRequest(); needed(c, p, view.TieredPanel, p.Store.Request()).Disabled == nil && !c.stale {
 		r.Orphans = m.Orphans
 		lanes = needed(c, p, view.LanesPanel, r)
 	}
@@ -141,18 +141,18 @@ func (c *content) addTiered(p *ui.Page, options view.Pairs) {
 }
 
 func (c *content) addPlan(p *ui.Page) {
-	answer := p.ShownPlan()
+	answer := p.Store.ShownPlan()
 	plan := answer.Data
-	c.request, c.stale = p.PlanRequest(), c.stale || answer.Stale
-	if plan.Incomplete || c.result == nil && !p.Busy() {
+	c.request, c.stale = p.Store.PlanRequest(), c.stale || answer.Stale
+	if plan.Incomplete || c.result == nil && !p.Store.Busy() {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}
 	c.data, c.config = view.PlanExportPanel, view.PlanExportPanel
-	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.ViewName()]
-	if p.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Plan.Cluster) {
+	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.Store.ViewName()]
+	if p.Store.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Store.Plan.Cluster) {
 		c.dataNote = "every log directory"
 	}
-	cluster, rows := onScreen(p.Plan, plan.Solved)
+	cluster, rows := onScreen(p.Store.Plan, plan.Solved)
 	if c.inputs = cluster; len(rows) == 1 { // a picture's caption has room for one topic
 		c.inputs = slices.Concat(rows[0], cluster)
 	}
@@ -160,15 +160,15 @@ func (c *content) addPlan(p *ui.Page) {
 	if plan.Usage != nil {
 		c.addPicture(plan.Usage.Title, plan.Usage.Chart)
 	}
-	if len(p.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
+	if len(p.Store.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
 	}
-	if p.Plan.Baseline != nil && view.TopicsOf(p.Plan) == nil && view.TopicsOf(p.Plan.Baseline) == nil { // a file must name its topics
+	if p.Store.Plan.Baseline != nil && view.TopicsOf(p.Store.Plan) == nil && view.TopicsOf(p.Store.Plan.Baseline) == nil { // a file must name its topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value != view.ExportCommand })
 	}
-	if p.ShowsFiles() && placesReplicas(p) {
+	if p.Store.ShowsFiles() && placesReplicas(p) {
 		c.formats = slices.Concat(stepFormats, c.formats)
-	} else if p.ViewName() == link.ClusterView {
+	} else if p.Store.ViewName() == link.ClusterView {
 		c.formats = slices.Concat(c.formats, moveFormats)
 	}
 }
@@ -187,10 +187,10 @@ func (c *content) addCurve(plan *view.Plan) {
 }
 
 func (c *content) addRunning(p *ui.Page) {
-	c.formats, c.inputs, c.scan, c.request = nil, p.Running.Settings, &view.ScanExport{}, p.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
-	running := p.Shown(view.RunningPanel)
+	c.formats, c.inputs, c.scan, c.request = nil, p.Store.Running.Settings, &view.ScanExport{}, p.Store.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
+	running := p.Store.Shown(view.RunningPanel)
 	switch {
-	case len(p.Running.Files) == 0:
+	case len(p.Store.Running.Files) == 0:
 		c.blocked = "Paste some output first."
 	case running.Data == nil || running.Stale:
 		c.blocked = "The forecast is not ready yet."
@@ -204,7 +204,7 @@ func (c *content) addRunning(p *ui.Page) {
 		if tried := running.Data.Tried; tried != nil && tried.HasCommands {
 			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
 		}
-		if scan := p.Use(view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
+		if scan := p.Store.Use(view.ScanExportPanel, c.request); scan.Data == nil || scan.Stale {
 			c.blocked = notReady
 		} else {
 			c.scan = scan.Data

@@ -34,12 +34,12 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	if c.scan != nil {
 		return m.whatIfDialog(p)
 	}
-	r := p.WithScannedLog(c.request)
+	r := p.Store.WithScannedLog(c.request)
 	r.Item = m.format
-	if p.ShowsPlan() { // a script may have dates
+	if p.Store.ShowsPlan() { // a script may have dates
 		r.Options = r.Options.With(view.ReportDay, reportDay().Value)
 	}
-	result := p.Use(c.config, r)
+	result := p.Store.Use(c.config, r)
 	out := cmp.Or(result.Data, &view.Export{})
 	m.text, m.undo = ui.If(!result.Stale && c.blocked == "", out.Text), out.Undo
 	if m.format == view.ExportCommand && !result.Stale {
@@ -52,16 +52,16 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	switch {
 	case isMoves:
 		intro, empty = "The moves that balance the log directories of each broker, for kafka-reassign-partitions.sh.", "No moves are suggested."
-	case p.ShowsPlan():
+	case p.Store.ShowsPlan():
 		intro, empty = "The new and changed topics of the plan, as they were sized.", "No topic is new or changed."
-	case p.Options.Get(link.Baseline)+p.ValidTry() == "":
+	case p.Store.Options.Get(link.Baseline)+p.Store.ValidTry() == "":
 	case m.format == view.ExportStrimzi || m.format == view.ExportTerraform:
 		intro = "The topic with the change that you try. It keeps today's other overrides."
 	default:
 		intro = "Only the settings that you try."
 	}
 	text, notices := out.Text, warningsOf(out)
-	if !p.IsValid() {
+	if !p.Store.IsValid() {
 		text, notices = "", []ui.Node{ui.Notice(view.Noticef(view.Error, "%s", c.blocked))}
 	} else if len(out.Needs) > 0 {
 		notices = []ui.Node{ui.Notice(view.Noticef(view.Warning, "%s", out.Warnings[0]).With(countActions(out.Needs, result.Stale)...))}
@@ -71,18 +71,18 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	allSteps := view.Action{Label: "Show all steps, with the moves", Act: actFormat, Value: view.ExportMoves}
 	return []any{
 		ui.El("p.small", intro),
-		ui.When(out.NeedsMoves && p.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
+		ui.When(out.NeedsMoves && p.Store.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
 		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", m.formatTabs(p), m.format)),
-		ui.When(!isMoves && m.format != view.ExportProperties && !p.ShowsPlan(), topicField(p)),
+		ui.When(!isMoves && m.format != view.ExportProperties && !p.Store.ShowsPlan(), topicField(p)),
 		m.script(text, notices),
 		ui.When(m.text != "" && len(out.Steps) > 0, m.moveSteps(p, out.Steps)),
-		ui.When(p.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
+		ui.When(p.Store.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
 	}
 }
 
 // whatIfDialog draws the commands for the what-ifs of a running cluster.
 func (m *Menu) whatIfDialog(p *ui.Page) []any {
-	result := p.Use(view.WhatIfExportPanel, m.content.request)
+	result := p.Store.Use(view.WhatIfExportPanel, m.content.request)
 	if m.text = ""; m.content.blocked != "" {
 		return []any{ui.Notice(view.Noticef(view.Info, "%s", m.content.blocked))}
 	}
@@ -169,7 +169,7 @@ func countActions(fields view.Pairs, stale bool) []view.Action {
 func formatChoices(p *ui.Page, c *content) []view.Choice {
 	choices := slices.Clone(c.formats)
 	for i := range choices {
-		if choices[i].Value == view.ExportCommand && p.ShowsPlan() {
+		if choices[i].Value == view.ExportCommand && p.Store.ShowsPlan() {
 			choices[i].Label = "kafka-topics.sh"
 		}
 	}
@@ -180,8 +180,8 @@ func formatChoices(p *ui.Page, c *content) []view.Choice {
 func (m *Menu) formatTabs(p *ui.Page) []view.Choice {
 	tabs := slices.DeleteFunc(formatChoices(p, m.content), func(f view.Choice) bool { return f.Value == view.ExportMoves })
 	for i := range tabs {
-		if tabs[i].Value == view.ExportCommand && p.ShowsPlan() {
-			tabs[i].Label = cmp.Or(m.tool, ui.If(view.HasToday(p.Plan), "Commands"), tabs[i].Label)
+		if tabs[i].Value == view.ExportCommand && p.Store.ShowsPlan() {
+			tabs[i].Label = cmp.Or(m.tool, ui.If(view.HasToday(p.Store.Plan), "Commands"), tabs[i].Label)
 		}
 	}
 	return tabs
@@ -189,10 +189,10 @@ func (m *Menu) formatTabs(p *ui.Page) []view.Choice {
 
 // topicField edits the scenario's topic name.
 func topicField(p *ui.Page) ui.Node {
-	f := p.Field("topic.name")
+	f := p.Store.Field("topic.name")
 	return ui.El("div.export-topic", ui.El("label", ui.Attrs{"for", topicID}, f.Label),
 		ui.El("input.text.mono", ui.Attrs{
-			"id", topicID, "type", "text", "name", f.Key, "data-text", "[" + p.Text(f.Key) + "]", "placeholder", "not set", "spellcheck", "false",
+			"id", topicID, "type", "text", "name", f.Key, "data-text", "[" + p.Store.Text(f.Key) + "]", "placeholder", "not set", "spellcheck", "false",
 			"autocomplete", "off", "autocapitalize", "off", "aria-invalid", ui.If(f.Problem != "", "true"), "aria-describedby", topicID + "-err",
 		}),
 		ui.El("p.err#"+topicID+"-err", f.Problem))
@@ -213,7 +213,7 @@ func (m *Menu) handleDialog(p *ui.Page, e ui.Event) {
 	case e.Act == actFormat:
 		m.format = e.Value
 	case e.Act == actCounts:
-		p.Apply(link.Decode(e.Value)...)
+		p.Store.Apply(link.Decode(e.Value)...)
 		p.Focus("export-copy")
 	case m.text == "":
 	case e.Act == actSave:

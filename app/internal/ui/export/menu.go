@@ -104,9 +104,9 @@ func (m *Menu) items(p *ui.Page) []any {
 	}
 	if c.scan != nil {
 		hints[view.ExportCommand] = "of your what-ifs"
-	} else if p.ShowsPlan() {
+	} else if p.Store.ShowsPlan() {
 		hints[view.ExportCommand] = "--create"
-		if view.HasToday(p.Plan) {
+		if view.HasToday(p.Store.Plan) {
 			hints[view.ExportCommand] = "and kafka-configs.sh"
 		}
 	}
@@ -132,7 +132,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		return true
 	}
 	if e.Act == view.ActExportBalanced {
-		p.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced})
+		p.Store.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced})
 		e.Act = view.ActExport
 	}
 	if !strings.HasPrefix(e.Act, "export-") {
@@ -173,7 +173,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 			break
 		}
 		m.status = "Preparing the file…"
-		p.Ask(view.CardPanel, p.CardRequest(c.link, theme()), func(card *view.Card) {
+		p.Store.Ask(view.CardPanel, p.Store.CardRequest(c.link, theme()), func(card *view.Card) {
 			if m.status = strings.Join(card.Problems, " "); m.status == "" {
 				m.savePicture(p, "card", e.Value, card.SVG)
 			}
@@ -182,10 +182,10 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		r := c.request
 		r.Item, m.status = e.Value, "Preparing the file…"
 		if c.scan != nil {
-			p.Ask(view.ScanExportPanel, r, func(scan *view.ScanExport) { m.download(p, "data."+r.Item, scan.Text) })
+			p.Store.Ask(view.ScanExportPanel, r, func(scan *view.ScanExport) { m.download(p, "data."+r.Item, scan.Text) })
 			break
 		}
-		p.Ask(c.data, r, func(data *view.Export) { m.download(p, "data."+r.Item, data.Text) })
+		p.Store.Ask(c.data, r, func(data *view.Export) { m.download(p, "data."+r.Item, data.Text) })
 	default:
 		m.handleDialog(p, e)
 	}
@@ -198,7 +198,7 @@ func (m *Menu) finish(p *ui.Page, ok bool, success, failure string) {
 }
 
 func fileName(p *ui.Page, suffix string) string {
-	return "partsize-" + cmp.Or(p.ViewName(), "partition") + "-" + suffix
+	return "partsize-" + cmp.Or(p.Store.ViewName(), "partition") + "-" + suffix
 }
 
 var mediaTypes = map[string]string{"md": "text/markdown", "svg": "image/svg+xml", "csv": "text/csv", "json": "application/json"}
@@ -214,7 +214,7 @@ func (m *Menu) download(p *ui.Page, suffix, text string) {
 func (m *Menu) saveChart(p *ui.Page, i int, extension string) {
 	c := m.content
 	of := c.pictures[i]
-	caption := c.caption(of, p.KafkaVersion())
+	caption := c.caption(of, p.Store.KafkaVersion())
 	save := func(chart view.Chart) {
 		m.savePicture(p, "chart-"+ui.Int(i+1), extension, view.Picture(chart, of.title, caption, browser.IsDark()))
 	}
@@ -224,7 +224,7 @@ func (m *Menu) saveChart(p *ui.Page, i int, extension string) {
 	}
 	r := c.request
 	r.Item, m.status = view.ExportCurve, "Preparing the file…"
-	p.Ask(view.PlanExportPanel, r, func(e *view.Export) {
+	p.Store.Ask(view.PlanExportPanel, r, func(e *view.Export) {
 		if m.status = strings.Join(e.Warnings, " "); m.status == "" {
 			save(e.Curve)
 		}

@@ -41,7 +41,7 @@ func (c *content) report(p *ui.Page) (text, blocked string) {
 	case c.scan != nil:
 		return c.scan.Text, ""
 	}
-	switch report := p.Use(view.ReportPanel, c.reportRequest(p)); {
+	switch report := p.Store.Use(view.ReportPanel, c.reportRequest(p)); {
 	case report.Data == nil || report.Stale:
 		return "", notReady
 	case report.Data.Incomplete:
@@ -54,26 +54,26 @@ func (c *content) report(p *ui.Page) (text, blocked string) {
 // reportRequest asks for the answer on screen, with a link only if that opens it.
 func (c *content) reportRequest(p *ui.Page) view.Request {
 	r := c.request
-	if !p.ShowsPlan() {
+	if !p.Store.ShowsPlan() {
 		lead := []string{c.result.Headline.String()}
 		for _, cause := range c.result.Causes {
 			lead = append(lead, cause.String())
 		}
-		r = p.WithScannedSize(p.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
+		r = p.Store.WithScannedSize(p.Store.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
-		r = p.WithScannedLog(r)
+		r = p.Store.WithScannedLog(r)
 	}
 	switch plan := p.TroubleOfPlan(); {
 	case plan != nil:
 		r.Options = r.Options.With(view.ReportWarning, strings.TrimSpace(fmt.Sprintf("The whole plan: %s. %s", plan.Headline, p.ScopeOfLog())))
-	case p.ShowsPlan() && p.PlanIsOfExample(), p.ShowsScannedTopic() && p.Running.Example:
+	case p.Store.ShowsPlan() && p.Store.PlanIsOfExample(), p.Store.ShowsScannedTopic() && p.Store.Running.Example:
 		r.Options = r.Options.With(view.ReportWarning, invented)
-	case p.ShowsPlan() && len(p.ExampleFields()) > 0:
-		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.ExampleFigures(), "Some values are still those of the example.")+" "+invented)
+	case p.Store.ShowsPlan() && len(p.Store.ExampleFields()) > 0:
+		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.Store.ExampleFigures(), "Some values are still those of the example.")+" "+invented)
 	}
 	r.Options = append(slices.Clip(r.Options), reportDay())
 	switch {
-	case p.ShowsScannedTopic(), p.ShowsScannedLog():
+	case p.Store.ShowsScannedTopic(), p.Store.ShowsScannedLog():
 		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")
 	case c.link.NoLink != "":
 		r.Options = r.Options.With(view.ReportNoLink, c.link.NoLink)

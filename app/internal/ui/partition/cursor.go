@@ -18,19 +18,19 @@ const (
 
 func (v *View) explain(p *ui.Page, base int64) {
 	v.segment = &base
-	p.Set(link.Record, "")
+	p.Store.Set(link.Record, "")
 }
 
 // explanation draws why a segment or a record is still on disk, once the user or the link has asked.
 func (v *View) explanation(p *ui.Page, request view.Request) ui.Node {
 	const title = "When is a record or a segment deleted?"
-	if v.segment == nil && p.Text(link.Record) == "" {
+	if v.segment == nil && p.Store.Text(link.Record) == "" {
 		return ui.El("p", ui.Button(".bare#ask-record", view.Action{Label: title, Act: actAskRecord}))
 	}
 	v.segment = cmp.Or(v.segment, new(oldestSegment))
 	request.Index = *v.segment
-	record := p.Use(view.RecordPanel, request).Data
-	field := view.Field{Key: link.Record, Label: "Record", Text: p.Text(link.Record), Reading: "An offset (4199168), a time (3h 6min) or an age (2h ago)"}
+	record := p.Store.Use(view.RecordPanel, request).Data
+	field := view.Field{Key: link.Record, Label: "Record", Text: p.Store.Text(link.Record), Reading: "An offset (4199168), a time (3h 6min) or an age (2h ago)"}
 	r := cmp.Or(record, &view.Record{})
 	field.Problem = p.NoteProblem(field.Key, r.Problem)
 	question := ui.El("div.pick", ui.Cell(field))
@@ -54,7 +54,7 @@ func (v *View) moment(p *ui.Page, r view.Request) ui.Node {
 	if v.allFiles {
 		r.Index = 1
 	}
-	m := p.Use(view.FilesPanel, r).Data
+	m := p.Store.Use(view.FilesPanel, r).Data
 	if m == nil {
 		return ui.Working()
 	}

@@ -24,7 +24,7 @@ const actAllFiles = "list"
 
 // embedded draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) embedded(p *ui.Page) ui.Layout {
-	answer := p.Use(view.AnswerPanel, p.Request(link.Baseline))
+	answer := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))
 	a := answer.Data
 	timeline := overruled(a)
 	if timeline == nil {
@@ -34,7 +34,7 @@ func (v *View) embedded(p *ui.Page) ui.Layout {
 		return ui.Layout{Top: []any{p.Result(nil, true), timeline}, Form: p.TrialForm()}
 	}
 	var tried any
-	if p.ValidTry() != "" {
+	if p.Store.ValidTry() != "" {
 		tried = v.figure(p, v.player.use(p), offers(p, nil, false))
 	}
 	top, drawn := result(p, answer, a.Figures)
@@ -59,7 +59,7 @@ func overruled(a *view.Answer) any {
 
 // simulatedPart draws a part that shows the partition's own simulation. On a service that overrules it, the first such part says so.
 func (v *View) simulatedPart(p *ui.Page, name string) any {
-	a := p.Use(view.AnswerPanel, p.Request(link.Baseline)).Data
+	a := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline)).Data
 	switch hasChart := p.Embed.Has(link.PartChart); {
 	case a != nil && a.Overruled != nil && name == link.PartChart:
 		return overruled(a)
@@ -68,11 +68,11 @@ func (v *View) simulatedPart(p *ui.Page, name string) any {
 	case name == link.PartChart:
 		return v.timeline(p, "", p.Embed.Has(link.PartSegments))
 	case name == link.PartTable:
-		return ui.Table(p.Use(view.TablePanel, p.RangeRequest()).Data)
+		return ui.Table(p.Store.Use(view.TablePanel, p.Store.RangeRequest()).Data)
 	case hasChart: // it includes the segments
 		return nil
 	}
-	s := p.Use(view.SegmentsPanel, chartRequest(p)).Data
+	s := p.Store.Use(view.SegmentsPanel, chartRequest(p)).Data
 	if s == nil {
 		return ui.Working()
 	}
@@ -99,7 +99,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 		}
 		return v.logPart(p, inFrame)
 	case link.PartAnswer:
-		answer := p.Use(view.AnswerPanel, p.Request(link.Baseline))
+		answer := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))
 		if answer.Data == nil {
 			return p.Result(nil, true)
 		}
@@ -109,8 +109,8 @@ func (v *View) Part(p *ui.Page, name string) any {
 	case link.PartChart, link.PartSegments, link.PartTable:
 		return v.simulatedPart(p, name)
 	}
-	p.Use(view.AnswerPanel, p.Request(link.Baseline))                                    // it marks the assumed values
-	if log := p.Shown(view.LogPanel); log.Data != nil && !p.Embed.Has(link.PartAnswer) { // which has the figures too
+	p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))                              // it marks the assumed values
+	if log := p.Store.Shown(view.LogPanel); log.Data != nil && !p.Embed.Has(link.PartAnswer) { // which has the figures too
 		return []any{p.TrialForm(results(p, log)), popovers(p, log.Data.Today)}
 	}
 	return []any{p.TrialForm(nil), nil}
@@ -119,14 +119,14 @@ func (v *View) Part(p *ui.Page, name string) any {
 // chartOptions are the options that change the chart.
 var chartOptions = append([]string{link.Baseline}, link.ServiceKeys...)
 
-func chartRequest(p *ui.Page) view.Request { return p.RangeRequest(chartOptions...) }
+func chartRequest(p *ui.Page) view.Request { return p.Store.RangeRequest(chartOptions...) }
 
 func (v *View) timeline(p *ui.Page, title string, withSegments bool) ui.Node {
-	chart := p.Use(view.ChartPanel, chartRequest(p))
+	chart := p.Store.Use(view.ChartPanel, chartRequest(p))
 	data := ui.TimelineData{Title: title, Timeline: chart.Data, Stale: chart.Stale}
-	data.Cursor = p.Use(view.CursorPanel, p.CursorRequest(chartOptions...)).Data
+	data.Cursor = p.Store.Use(view.CursorPanel, p.Store.CursorRequest(chartOptions...)).Data
 	if withSegments {
-		data.Segments = p.Use(view.SegmentsPanel, chartRequest(p)).Data
+		data.Segments = p.Store.Use(view.SegmentsPanel, chartRequest(p)).Data
 	}
 	return p.Timeline.Render(data)
 }
@@ -138,9 +138,9 @@ func result(p *ui.Page, answer store.Result[view.Answer], figures []view.Figure)
 }
 
 func breakdown(p *ui.Page, item string) ui.Node {
-	r := p.Request()
+	r := p.Store.Request()
 	r.Item = item
-	b := p.Use(view.BreakdownPanel, r)
+	b := p.Store.Use(view.BreakdownPanel, r)
 	if b.Data == nil {
 		return ui.Working()
 	}

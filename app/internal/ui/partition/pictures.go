@@ -17,11 +17,11 @@ func (v *View) pictures(p *ui.Page, log store.Result[view.Log], figure, offers a
 	if figure == nil {
 		return []any{instance(p, log, nil), v.figure(p, log, offers)}
 	}
-	if p.Settings.IsSet("restart.all") && view.HasVolume(p.Valid) { // as in a card, the question is what that restart orphans
+	if p.Store.Settings.IsSet("restart.all") && view.HasVolume(p.Store.Valid) { // as in a card, the question is what that restart orphans
 		return []any{nil, v.figure(p, log, offers), figure}
 	}
 	// The lifetimes need no throughput, so an illustration appears only to show a change or a chosen moment.
-	hasMoment := p.ValidTry() != "" || p.Cursor != view.AutoCursor || p.Settings.IsSet("steps") || p.Settings.IsSet("restart.all")
+	hasMoment := p.Store.ValidTry() != "" || p.Store.Cursor != view.AutoCursor || p.Store.Settings.IsSet("steps") || p.Store.Settings.IsSet("restart.all")
 	if log.Data != nil && log.Data.Illustration && !hasMoment {
 		return []any{figure, v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}
 	}
@@ -30,11 +30,11 @@ func (v *View) pictures(p *ui.Page, log store.Result[view.Log], figure, offers a
 
 // lifetimes draws how long remote data and its metadata are kept. It returns nil unless that was asked, or is a risk.
 func lifetimes(p *ui.Page) any {
-	if !p.IsTiered() {
+	if !p.Store.IsTiered() {
 		return nil
 	}
 	check, side := tiered.Metadata(p), ui.El("b.pill.today", "Today")
-	if p.ValidTry() != "" && check.Data != nil {
+	if p.Store.ValidTry() != "" && check.Data != nil {
 		// As in the headline, a fix does not replace today's risk.
 		tried := triedMetadata(p)
 		if m := tried.Data; m != nil && m.Lifetimes.Height > 0 && (m.Brief.Level == view.Error || check.Data.Brief.Level != view.Error) {
@@ -42,10 +42,10 @@ func lifetimes(p *ui.Page) any {
 		}
 	}
 	m := check.Data
-	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Settings.IsSet(view.MetadataRetention) {
+	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Store.Settings.IsSet(view.MetadataRetention) {
 		return nil
 	}
-	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.IsValid(), "outdated-part")},
+	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.Store.IsValid(), "outdated-part")},
 		ui.El("div.lane-head", ui.El("p", side, "One segment, in the worst case")), ui.Chart(m.Lifetimes))
 }
 
@@ -56,11 +56,11 @@ func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
 		return nil
 	}
 	var tried, loss any
-	if log.Try != nil && log.Try.Instance != nil && p.ValidTry() != "" {
+	if log.Try != nil && log.Try.Instance != nil && p.Store.ValidTry() != "" {
 		tried = ui.El("div#instance-try", ui.Chart(*log.Try.Instance))
 		loss = caution(log.Try)
 	}
-	return ui.El("figure.log#instance", ui.Attrs{"class", ui.If(result.Stale || !p.IsValid(), "outdated-part")},
+	return ui.El("figure.log#instance", ui.Attrs{"class", ui.If(result.Stale || !p.Store.IsValid(), "outdated-part")},
 		ui.El("div.lane-head", ui.El("p", ui.El("b.pill.today", "Today"), "Disk usage of the instance")),
 		ui.El("div#instance-today", ui.Chart(*log.Instance)),
 		ui.When(tried != nil || offers != nil,

@@ -48,9 +48,9 @@ const (
 
 // request returns the request for a panel of the row.
 func (y *player) request() view.Request {
-	r := y.page.Request(view.LogOptions...)
-	r.Options, r.Stage = r.Options.With(link.Try, y.page.ValidTry()), y.stage
-	return y.page.WithScannedLog(r)
+	r := y.page.Store.Request(view.LogOptions...)
+	r.Options, r.Stage = r.Options.With(link.Try, y.page.Store.ValidTry()), y.stage
+	return y.page.Store.WithScannedLog(r)
 }
 
 // use requests the row for the current render. The result has no data until there is a frame too.
@@ -58,7 +58,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if y.page = p; y.visit != p.Visits { // another link was opened
 		*y = player{page: p, stage: view.Stage{Width: y.stage.Width, Height: y.stage.Height}, frame: y.frame, painted: y.painted, visit: p.Visits}
 	}
-	if scenario := link.Encode(p.Valid); scenario != y.scenario {
+	if scenario := link.Encode(p.Store.Valid); scenario != y.scenario {
 		y.scenario, y.stage.Zoom = scenario, view.Window{}
 	}
 	if y.frame != nil { // the first frame has every width, as in the prerendered page
@@ -66,12 +66,12 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	}
 	r := y.request()
 	r.Stage = view.Stage{Zoom: y.stage.Zoom}
-	log := p.Use(view.LogPanel, r)
+	log := p.Store.Use(view.LogPanel, r)
 
 	r = y.request()
-	r.Cursor, r.Range, r.Options = p.Cursor, p.Range, append(r.Options, p.Options.Only(link.Record)...)
-	frame := p.Use(view.FramePanel, r)
-	p.BeforeRender(view.FramePanel, r, y.arrive)
+	r.Cursor, r.Range, r.Options = p.Store.Cursor, p.Store.Range, append(r.Options, p.Store.Options.Only(link.Record)...)
+	frame := p.Store.Use(view.FramePanel, r)
+	p.Store.BeforeRender(view.FramePanel, r, y.arrive)
 	if frame.Data == nil || log.Data == nil {
 		y.frame, log.Data = nil, nil
 		return log
@@ -89,7 +89,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if r.Stage.Width = 0; !frame.Stale {
 		y.answered = r
 	}
-	log.Stale = log.Stale || frame.Stale && p.Cursor == view.AutoCursor && !store.SameRequest(r, y.answered)
+	log.Stale = log.Stale || frame.Stale && p.Store.Cursor == view.AutoCursor && !store.SameRequest(r, y.answered)
 	return log
 }
 
@@ -131,12 +131,12 @@ func (y *player) paint() {
 // ask requests the frame at the cursor, unless one is on its way. The newest position is requested when that has arrived.
 func (y *player) ask() {
 	y.moving = true
-	if y.page.IsAsking(view.MovePanel) {
+	if y.page.Store.IsAsking(view.MovePanel) {
 		return
 	}
 	r, at, steps, visit := y.request(), y.at, y.steps, y.visit
 	r.Cursor, r.Index, y.steps, y.ticked = at, int64(steps), 0, time.Now()
-	y.page.Ask(view.MovePanel, r, func(frame *view.Frame) {
+	y.page.Store.Ask(view.MovePanel, r, func(frame *view.Frame) {
 		if visit != y.page.Visits || y.frame == nil {
 			return
 		}
@@ -196,11 +196,11 @@ func (y *player) tick() {
 // rest passes the cursor to the store, unless it moves again soon.
 func (y *player) rest() {
 	y.page.Debounce(ui.CursorTimer, restTime, func() {
-		if y.playing || y.glide != nil || y.page.IsAsking(view.MovePanel) || !y.moving || y.visit != y.page.Visits {
+		if y.playing || y.glide != nil || y.page.Store.IsAsking(view.MovePanel) || !y.moving || y.visit != y.page.Visits {
 			return
 		}
 		y.moving = false
-		y.page.PlaceCursor(y.at)
+		y.page.Store.PlaceCursor(y.at)
 		y.page.Announce("#" + view.PartClock + ", #" + view.PartWhy) //text:no
 	})
 }
@@ -256,7 +256,7 @@ func (y *player) showEffect() {
 
 // followTry prepares for another change. A cursor that the user or a link has set stays, but not one that a replay has left.
 func (y *player) followTry() {
-	if y.playing || y.isAtEffect() || y.page.Cursor == view.AutoCursor && !y.moving {
+	if y.playing || y.isAtEffect() || y.page.Store.Cursor == view.AutoCursor && !y.moving {
 		y.rewind()
 	}
 }
@@ -264,5 +264,5 @@ func (y *player) followTry() {
 // rewind returns to the opening moment.
 func (y *player) rewind() {
 	y.playing, y.moving, y.glide, y.stage.Zoom = false, false, nil, view.Window{}
-	y.page.Cursor = view.AutoCursor
+	y.page.Store.Cursor = view.AutoCursor
 }

@@ -81,7 +81,7 @@ func isOfTool(name string) bool {
 func (d *Dialog) readFolder(files []view.File) {
 	p := d.Page
 	d.loading = true
-	p.Ask(view.FolderPanel, view.Request{Files: files, FilesID: p.NewFilesID()}, func(found *view.Folder) {
+	p.Store.Ask(view.FolderPanel, view.Request{Files: files, FilesID: p.Store.NewFilesID()}, func(found *view.Folder) {
 		if d.loading = false; found.Problem != "" {
 			d.fail(view.Sentence(found.Problem))
 			return

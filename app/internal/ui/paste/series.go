@@ -31,7 +31,7 @@ type seriesReview struct {
 func (d *Dialog) readSeries(files []view.File) {
 	p := d.Page
 	d.startReading()
-	p.Ask(view.SeriesPastePanel, view.Request{Files: files, FilesID: p.NewFilesID()}, func(read *view.SeriesPaste) {
+	p.Store.Ask(view.SeriesPastePanel, view.Request{Files: files, FilesID: p.Store.NewFilesID()}, func(read *view.SeriesPaste) {
 		if !p.IsOpen(dialogID) {
 			return
 		} else if read.Errors != nil {
@@ -40,9 +40,9 @@ func (d *Dialog) readSeries(files []view.File) {
 		}
 		r := &seriesReview{SeriesPaste: read}
 		switch {
-		case p.AtStart || p.ShowsRunning():
+		case p.AtStart || p.Store.ShowsRunning():
 			r.into = store.New(nil)
-		case p.ShowsPlan():
+		case p.Store.ShowsPlan():
 			r.into = p.Store
 		}
 		r.preselect()
@@ -117,7 +117,7 @@ func (d *Dialog) handleSeries(e ui.Event) bool {
 	case e.Act != actUseSeries:
 		return false
 	case r.into == nil:
-		d.Page.UsePartitionSeries(r.PastedSeries)
+		d.Page.Store.UsePartitionSeries(r.PastedSeries)
 		d.Close()
 	case r.row == "":
 		d.Page.Focus(seriesTopic)

@@ -16,7 +16,7 @@ func (v *View) causes() (summary view.Words, rest []view.Words) {
 	if v.change != nil && !a.Incomplete { // the column Try says what was asked
 		return slices.Concat(a.Causes[:min(len(a.Causes), 1)]...), a.Causes[min(len(a.Causes), 1):]
 	}
-	if len(a.Causes) > 0 && (a.HasReading || a.Level == view.Error || a.Level == view.Warning || v.page.Text(link.ClusterSteps) != "") {
+	if len(a.Causes) > 0 && (a.HasReading || a.Level == view.Error || a.Level == view.Warning || v.page.Store.Text(link.ClusterSteps) != "") {
 		return a.Causes[0], a.Causes[1:]
 	}
 	return a.Question, a.Causes
@@ -31,7 +31,9 @@ type triedFix struct {
 	revision     int
 }
 
-func (v *View) isTrying() bool { return v.tried.value != "" && v.tried.revision == v.page.Revision }
+func (v *View) isTrying() bool {
+	return v.tried.value != "" && v.tried.revision == v.page.Store.Revision
+}
 
 // canFix reports whether the fixes on screen were verified for the input that they would change.
 func (v *View) canFix() bool { return !v.outdated || v.isTrying() }
@@ -47,13 +49,13 @@ func (v *View) toggleFix(value string) {
 	}
 	if v.isTrying() && way == nil { // a way was calculated for the plan on screen
 		alternatives = v.tried.alternatives
-		if p.Undo(); value == v.tried.value {
+		if p.Store.Undo(); value == v.tried.value {
 			return
 		}
 	}
-	before, fields := p.Revision, link.Decode(value)
-	if p.SetFields("", fields...); p.Revision != before {
-		v.tried = triedFix{value, fields, alternatives, way, p.Revision}
+	before, fields := p.Store.Revision, link.Decode(value)
+	if p.Store.SetFields("", fields...); p.Store.Revision != before {
+		v.tried = triedFix{value, fields, alternatives, way, p.Store.Revision}
 	}
 }
 
@@ -127,7 +129,7 @@ func (v *View) folds() any {
 		return nil
 	}
 	const title = "Findings and assumptions"
-	p.OpenWhen(detailID, len(p.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
+	p.OpenWhen(detailID, len(p.Store.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
 	var detail any
 	if a.Limits == nil && (v.service.Scope != view.ReservedStorage && !v.showsCourse() || p.IsOpen(detailID)) { // a reservation has no disks
 		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "The contents and the peak of each disk"), v.detail)

@@ -55,7 +55,7 @@ func (v *View) maximumPairs() []pair {
 
 // runsOn returns the field for the service of both sides, and then that for its plan if it has several.
 func (v *View) runsOn() []field {
-	fields := v.serviceFields(view.ServicesWithDisks(v.page.Text(link.Service)))
+	fields := v.serviceFields(view.ServicesWithDisks(v.page.Store.Text(link.Service)))
 	fields[0].Code = "" // the lines above it show no keys
 	return fields
 }
@@ -201,7 +201,7 @@ func (v *View) goalFields() []field {
 	ofDisks := slices.DeleteFunc([]field{v.maxUsage(), v.survive()}, func(f field) bool { return !v.hasBrokers() && f.Text == "" })
 	fields := slices.Concat(v.runsOn()[1:], ofDisks, []field{v.horizon()}, v.prices())
 	for _, key := range []string{link.ClusterSeed, link.ClusterFiles, link.ClusterMaps} {
-		if v.page.Text(key) != "" {
+		if v.page.Store.Text(key) != "" {
 			fields = append(fields, v.option(key, key, ""))
 		}
 	}
@@ -298,20 +298,20 @@ func (v *View) handleChange(e ui.Event) bool {
 	p := v.page
 	switch row, key := view.ParseField(e.Key); {
 	case e.Act == actKind && e.Value == runningCluster:
-		p.PlanChange()
+		p.Store.PlanChange()
 	case e.Act == actKind:
-		p.PlanNewCluster()
+		p.Store.PlanNewCluster()
 	case v.change == nil:
 		return false
 	case e.Act == actClearExample:
-		p.ClearExample()
+		p.Store.ClearExample()
 		p.AfterRender(func() {
 			if !browser.IsInField() { // after a click before the program ran, the user may have gone on to type
 				browser.Focus(view.ColumnID(view.TodayField("brokers")))
 			}
 		})
 	case e.Act == actRestore:
-		p.Enter(e.Key, "")
+		p.Store.Enter(e.Key, "")
 		p.Focus(view.ColumnID(e.Key))
 	case key == anotherSetting:
 		if e.Act == ui.ActInput && e.Value != "" {

@@ -56,8 +56,8 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 	case v.change.ForAll(row, key) != "":
 		p.Try.Note = fmt.Sprintf("instead of %s", view.Clip(v.change.ForAll(row, key)))
 	}
-	if v.page.IsSolved(name) {
-		p.Try.Look, p.Try.Placeholder = tried+" "+solving, v.page.Solved.Get(name)
+	if v.page.Store.IsSolved(name) {
+		p.Try.Look, p.Try.Placeholder = tried+" "+solving, v.page.Store.Solved.Get(name)
 		p.Try.Note = ui.If(e.Try != "" && e.Try != p.Try.Placeholder, "not used")
 	}
 	// No change alters what today's data is.
@@ -86,7 +86,7 @@ func (v *View) sparedByCut(row int, key string) string {
 
 func (v *View) columnField(name, text, label string) field {
 	_, key := view.ParseField(name)
-	f := field{Field: view.Field{ID: view.ColumnID(name), Key: name, Label: label, Text: text, Locked: v.page.IsLocked(key)}}
+	f := field{Field: view.Field{ID: view.ColumnID(name), Key: name, Label: label, Text: text, Locked: v.page.Store.IsLocked(key)}}
 	f.Problem = cmp.Or(v.misplacedGrowth(key, text), textProblem(key, text), view.WithoutKey(v.problemOf(name), key))
 	v.noteProblem(&f)
 	f.Look = ui.If(text != "", "given") + ui.If(v.example.Get(name) != "", " "+sampled) //text:no

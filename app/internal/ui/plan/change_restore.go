@@ -14,7 +14,7 @@ func (v *View) restorePairs(row int) []pair {
 	}
 	p := v.pair(view.ClusterRow, view.RestoreKey, view.RestoreLabel, "")
 	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "never" //text:yes
-	p.Try.Locked = p.Try.Locked || v.page.IsLocked("retention.ms")
+	p.Try.Locked = p.Try.Locked || v.page.Store.IsLocked("retention.ms")
 	switch isDelayed := strings.Trim(v.plan.Cluster.Get(view.StartKey), "0 d") != ""; {
 	case p.Entry.Try == "" && isDelayed:
 		p.Hint = "auto, 6d or a date. Without one, the cut starts today, before the load."

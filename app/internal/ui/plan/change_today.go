@@ -18,9 +18,9 @@ func (v *View) followFiles() {
 	if len(v.plan.Files) == 0 && v.change == nil || v.change != nil && v.change.IsTyped() {
 		return
 	}
-	r := v.page.PlanRequest()
+	r := v.page.Store.PlanRequest()
 	r.Plan = nil
-	if brokers := v.page.Use(view.FileDefaultsPanel, r); !brokers.Stale {
+	if brokers := v.page.Store.Use(view.FileDefaultsPanel, r); !brokers.Stale {
 		v.partitionsOfFiles = brokers.Data.Only("num.partitions")
 		v.defaults = store.TopicDefaults(&view.Document{Today: slices.Concat(*brokers.Data, v.plan.Today), Cluster: v.plan.Cluster})
 		v.brokersToday = store.TopicDefaults(&view.Document{Today: *brokers.Data, Cluster: v.plan.Cluster.Only(describing...)})

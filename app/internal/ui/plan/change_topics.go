@@ -97,7 +97,7 @@ func (v *View) durationPairs(row int) []pair {
 		return v.startPairs(row)
 	}
 	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "always" //text:yes
-	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
+	p.Try.Locked = p.Try.Locked || v.page.Store.IsLocked(store.PerTopic)
 	p.Hint = "such as 4d, for a sale"
 	if !v.change.Exists(row) {
 		p.Hint = "such as 2d, for a backfill"
@@ -113,7 +113,7 @@ func (v *View) startPairs(row int) []pair {
 	}
 	p := v.pair(view.ClusterRow, view.StartKey, view.StartLabel, "")
 	p.Today.IsOutput, p.Today.Placeholder, p.Try.Placeholder = true, "", "today" //text:yes
-	p.Try.Locked = p.Try.Locked || v.page.IsLocked(store.PerTopic)
+	p.Try.Locked = p.Try.Locked || v.page.Store.IsLocked(store.PerTopic)
 	p.Hint = "such as 10 months, or a date as YYYY-MM-DD"
 	return []pair{p}
 }
@@ -208,13 +208,13 @@ func (v *View) ratePair(row int) pair {
 	result := v.answer.Topics[v.plan.Topics[row].Label()]
 	p := v.pair(row, store.PerTopic, labels[store.PerTopic], result.RateToday)
 	p.Try.UnitOf = cmp.Or(p.Entry.Today, result.RateToday, p.Try.UnitOf)
-	factor := view.Clip(cmp.Or(v.page.Solved.Get(view.FactorKey), v.page.Text(view.FactorKey)))
+	factor := view.Clip(cmp.Or(v.page.Store.Solved.Get(view.FactorKey), v.page.Store.Text(view.FactorKey)))
 	var notes []string
 	if result.Rate != "" && (view.IsFactor(p.Entry.Try) || view.InRecords(p.Entry.Try)) {
 		notes = append(notes, "= "+result.Rate)
 	}
 	switch {
-	case v.page.IsSolved(p.Try.Key):
+	case v.page.Store.IsSolved(p.Try.Key):
 		return p
 	case factor == "" || !v.change.Exists(row):
 	case v.change.HasOwnRate(row):
@@ -252,7 +252,7 @@ func (v *View) changedRow(row int) changedRow {
 	t, topic := &v.table, v.plan.Topics[row]
 	d := changedRow{Index: row, Name: v.cell(row, view.NameKey), Facts: v.facts(row), Rate: v.ratePair(row), Retention: v.topicPair(row, "retention.ms"),
 		Duration: append(v.durationPairs(row), v.restorePairs(row)...), Rejection: v.answer.Topics[topic.Label()].Rejection, HasLog: v.page.Embed == nil}
-	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Text(view.UsedKey) != ""
+	d.CanRemove = len(v.plan.Topics) > 1 || !v.change.Exists(row) || v.page.Store.Text(view.UsedKey) != ""
 	d.Series = v.seriesLines(row)
 	if d.Series[0].Series != nil {
 		d.Rate.Today.Placeholder = fromSeries
@@ -324,9 +324,9 @@ func (v *View) removedRows() (rows []int) {
 		v.topicsToday = v.plan.Baseline.Topics
 		return v.change.Removed()
 	}
-	r := v.page.PlanRequest()
+	r := v.page.Store.PlanRequest()
 	r.Plan, v.topicsToday = nil, nil
-	if shown := v.page.Use(view.FileTopicsPanel, r); !shown.Stale {
+	if shown := v.page.Store.Use(view.FileTopicsPanel, r); !shown.Stale {
 		v.topicsToday = *shown.Data
 	}
 	for was, row := range view.MatchRows(v.plan.Topics, v.topicsToday) {
@@ -357,20 +357,20 @@ func (v *View) handleChangedTopics(e ui.Event) bool {
 	case e.Act == actAddTopic:
 		row := len(view.TopicsOf(v.plan))
 		t.kept[row], t.opened[row], t.touched = true, true, true
-		p.AddTopic()
+		p.Store.AddTopic()
 		// Until something describes today's data, a topic is more likely one of today's.
 		field := view.RowField(row, store.PerTopic)
-		if v.change.IsTyped() && row == 0 && p.Text(view.UsedKey) == "" {
+		if v.change.IsTyped() && row == 0 && p.Store.Text(view.UsedKey) == "" {
 			field = view.TodayField(field)
 		}
 		p.Focus(view.ColumnID(field))
 	case e.Act == actExpandTopic:
 		t.expanded[index] = !t.expanded[index]
 	case e.Act == actRestoreTopic && slices.Contains(v.removedRows(), index):
-		p.RestoreTopic(v.topicsToday, index)
+		p.Store.RestoreTopic(v.topicsToday, index)
 		p.Focus(actAddTopic)
 	case e.Act == actForgetTopic && slices.Contains(v.change.Removed(), index):
-		p.ForgetTopic(index)
+		p.Store.ForgetTopic(index)
 		p.Focus(actAddTopic)
 	default:
 		return false

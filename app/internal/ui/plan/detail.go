@@ -10,13 +10,13 @@ const detailID = "disk-detail"
 
 func (v *View) detail() any {
 	p := v.page
-	response := p.Use(view.PlanDetailPanel, p.PlanRequest())
+	response := p.Store.Use(view.PlanDetailPanel, p.Store.PlanRequest())
 	d := response.Data
 	if d == nil {
 		return ui.Working()
 	}
 	question := func(key, label, fallback string) ui.Node {
-		return ui.Cell(view.Field{Key: key, Like: ui.If(key != link.WhyTopic, "horizon"), Label: label, Text: p.Text(key), Placeholder: fallback})
+		return ui.Cell(view.Field{Key: key, Like: ui.If(key != link.WhyTopic, "horizon"), Label: label, Text: p.Store.Text(key), Placeholder: fallback})
 	}
 	var chart, table, autoscaling any
 	if shown, ok := d.Cases[v.selectedCase().ID]; ok {

@@ -90,7 +90,7 @@ func hasField(fields []field, name string) bool {
 // field returns a field of a topic or of the cluster. fallback applies while it has no text.
 func (v *View) field(row int, key, label, fallback string) field {
 	p, name, setting := v.page, view.FieldName(row, key), store.SettingOfField(key)
-	f := field{Field: view.Field{ID: fieldID(row, key), Key: name, Label: label, Placeholder: fallback, Locked: p.IsLocked(setting)}}
+	f := field{Field: view.Field{ID: fieldID(row, key), Key: name, Label: label, Placeholder: fallback, Locked: p.Store.IsLocked(setting)}}
 	if v.change != nil {
 		f.ID = view.ColumnID(name)
 	}
@@ -112,13 +112,13 @@ func (v *View) field(row int, key, label, fallback string) field {
 		f.Note = strings.TrimPrefix(f.Note+", "+fmt.Sprintf("%s today", view.Clip(was)), ", ")
 	}
 	switch {
-	case p.IsSolved(name) && (key != store.Messages || f.Text != ""):
+	case p.Store.IsSolved(name) && (key != store.Messages || f.Text != ""):
 		f.Look = solving
-		f.Solution = p.Solved.Get(view.FieldName(row, setting))
+		f.Solution = p.Store.Solved.Get(view.FieldName(row, setting))
 		f.Placeholder = cmp.Or(today.Get(key), "see answer")
 		switch own := cmp.Or(f.Text, today.Get(key)); {
 		case f.Solution != "" && f.Solution == cmp.Or(entered.Get(setting), own):
-		case len(p.Solved) > 1 && f.Solution != "": // the headline cannot name them all
+		case len(p.Store.Solved) > 1 && f.Solution != "": // the headline cannot name them all
 			f.Note = "→ " + f.Solution
 		case own != "":
 			f.Note = "not used"

@@ -54,7 +54,7 @@ func (v *View) scope() view.StorageScope {
 }
 
 func (v *View) clusterFields() []field {
-	services := append(view.ServiceChoices(v.page.Text(link.Service), nil), view.Choice{Value: view.AllServices, Label: "Compare all services"})
+	services := append(view.ServiceChoices(v.page.Store.Text(link.Service), nil), view.Choice{Value: view.AllServices, Label: "Compare all services"})
 	fields := v.serviceFields(services)
 	if v.autoscales() {
 		maximum := v.option(view.MaxDiskKey, view.MaxDiskLabel, notSet)
@@ -99,7 +99,7 @@ var brokerSizes = []view.Choice{
 // storageFields returns the fields for what a customer of the service chooses, and any other that has a value.
 func (v *View) storageFields() (fields []field) {
 	scope := v.scope()
-	if scope == view.ReservedStorage || v.page.Text(link.Service) == view.AllServices {
+	if scope == view.ReservedStorage || v.page.Store.Text(link.Service) == view.AllServices {
 		fields = append(fields, v.option("storage", "Instance storage", notSet))
 	}
 	disk := v.option("disk", cmp.Or(ui.If(scope == view.InstanceStorage, view.InstanceDiskLabel), labels["disk"]), notSet)
@@ -123,7 +123,7 @@ func (v *View) storageFields() (fields []field) {
 func (v *View) survive() field {
 	const nothing = "nothing" //text:yes
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
-	if v.page.HasOneBroker() && v.page.Text(link.Survive) == "" {
+	if v.page.Store.HasOneBroker() && v.page.Store.Text(link.Survive) == "" {
 		losses = losses[:1]
 	}
 	return v.option(link.Survive, "Survive losing", "none").withChoices(losses)

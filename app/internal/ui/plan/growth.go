@@ -23,7 +23,7 @@ func growthFallback(topics []view.Row) string {
 
 // allowsGrowth reports false beside a scheduled change of the load, with which the engine cannot combine it.
 func (v *View) allowsGrowth() bool {
-	return !slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "create" || s.Kind == "traffic" })
+	return !slices.ContainsFunc(link.ParseSteps(v.page.Store.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "create" || s.Kind == "traffic" })
 }
 
 func (v *View) growthField() field {

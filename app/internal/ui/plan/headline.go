@@ -25,7 +25,7 @@ func (v *View) headlineSection() ui.Node {
 	}
 	example := ui.When(v.answersExample(), ui.El("span#is-example", "Example: "))
 	var missing any
-	if a.Missing != nil && !p.IsLocked(a.Missing.Key) {
+	if a.Missing != nil && !p.Store.IsLocked(a.Missing.Key) {
 		missing = ui.Ask(*a.Missing)
 	}
 	isLarge := isSolution && len(headline.String()) <= shortHeadline
@@ -96,7 +96,7 @@ func (v *View) goToField(field string) view.Action {
 
 // stepNotices explains why a scheduled log directory stays empty.
 func (v *View) stepNotices() []view.Notice {
-	if v.plan.Question != view.Fit || !slices.ContainsFunc(link.ParseSteps(v.page.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) {
+	if v.plan.Question != view.Fit || !slices.ContainsFunc(link.ParseSteps(v.page.Store.Text(link.ClusterSteps)), func(s link.Step) bool { return s.Kind == "dir" }) {
 		return nil
 	}
 	notice := view.Noticef(view.Info, "Kafka puts only new replicas into a new log directory. Existing ones must be moved.")

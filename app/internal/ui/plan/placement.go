@@ -25,7 +25,7 @@ func (v *View) selectsBalanced() bool {
 	if v.answer.Unbalanced != nil {
 		return !v.showsUnbalanced
 	}
-	chosen := v.page.Text(view.PlacementKey)
+	chosen := v.page.Store.Text(view.PlacementKey)
 	return chosen == view.Balanced || chosen == "" && v.answer.LeadsBalanced
 }
 
@@ -33,7 +33,7 @@ func (v *View) selectsBalanced() bool {
 func (v *View) keptPlacement(question string) view.Pairs {
 	// The replicas of a running cluster are somewhere, even while no switch compares that with another placement.
 	isPlacedToday := v.change != nil && v.plan.Question == view.Fit && (!v.change.IsTyped() || v.answer.Missing != nil)
-	switch chosen := v.page.Text(view.PlacementKey); {
+	switch chosen := v.page.Store.Text(view.PlacementKey); {
 	case question == v.plan.Question:
 		return nil
 	case question == view.Fit && v.change != nil && v.change.Entry(view.ClusterRow, view.PlacementKey) == view.Entry{Try: view.KafkaPlaces}:

@@ -20,7 +20,7 @@ func drawPrinted(id string) ui.Node { return ui.El("div#" + id) }
 // BeforePrint fills in the table of all topics, which replaces the form's rows on paper. Drawing it in each render would
 // delay every key in a large plan.
 func (v *View) BeforePrint() {
-	if v.page == nil || !v.page.ShowsPlan() {
+	if v.page == nil || !v.page.Store.ShowsPlan() {
 		return
 	}
 	v.follow(v.page)

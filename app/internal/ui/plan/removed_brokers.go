@@ -13,7 +13,7 @@ import (
 // removedBrokers draws a choice for each broker that a change removes, or nil.
 func (v *View) removedBrokers() any {
 	a := v.answer
-	if a.Removed == nil || !v.page.HasForm() || v.page.IsLocked(view.RemoveBrokerKey) {
+	if a.Removed == nil || !v.page.HasForm() || v.page.Store.IsLocked(view.RemoveBrokerKey) {
 		return nil
 	}
 	var selects []any
@@ -41,8 +41,8 @@ func listOfIDs(ids []int32) string {
 // racksQuestion asks for the racks that the headline of a removal assumes, or is nil. After a "No", it stays, so that it can be changed.
 func (v *View) racksQuestion() any {
 	p, a := v.page, v.answer
-	hasNone := p.Text(link.Racks) == ui.NoRacks && !view.HasSnapshot(p.Plan.Files)
-	if a.Removed == nil || !a.NeedsRacks && !hasNone || !p.HasForm() || p.IsLocked(link.Racks) {
+	hasNone := p.Store.Text(link.Racks) == ui.NoRacks && !view.HasSnapshot(p.Store.Plan.Files)
+	if a.Removed == nil || !a.NeedsRacks && !hasNone || !p.HasForm() || p.Store.IsLocked(link.Racks) {
 		return nil
 	}
 	return p.AskRacks("plan-has-racks", ui.When(!hasNone, ui.El("span.cap", "A scan reads them.")))

@@ -20,16 +20,16 @@ const (
 // lastArgs name the setting whose units the last argument of a change has: a throttle, a size or a throughput.
 var lastArgs = map[string]string{"lose": store.PerTopic, "move": store.PerTopic, "reassign": store.PerTopic, "dir": "disk", "create": store.PerTopic}
 
-func (v *View) hasSteps() bool { return v.page.Text(link.ClusterSteps) != "" }
+func (v *View) hasSteps() bool { return v.page.Store.Text(link.ClusterSteps) != "" }
 
 // steps draws the scheduled changes. The fields of each are its kind, its day and its arguments.
 func (v *View) steps() ui.Node {
 	var kinds []view.Choice
-	for _, kind := range v.page.StepKinds() {
+	for _, kind := range v.page.Store.StepKinds() {
 		kinds = append(kinds, view.Choice{Value: kind.Name, Label: kind.Label})
 	}
 	var rows []ui.Node
-	for i, step := range link.ParseSteps(v.page.Text(link.ClusterSteps)) {
+	for i, step := range link.ParseSteps(v.page.Store.Text(link.ClusterSteps)) {
 		kind := link.KindOf(step.Kind)
 		choices := kinds
 		if own := (view.Choice{Value: kind.Name, Label: kind.Label}); !slices.Contains(kinds, own) {
@@ -56,14 +56,14 @@ func (v *View) steps() ui.Node {
 
 func (v *View) handleSteps(e ui.Event) bool {
 	p := v.page
-	steps := link.ParseSteps(p.Text(link.ClusterSteps))
+	steps := link.ParseSteps(p.Store.Text(link.ClusterSteps))
 	var row, column int
 	position, isField := strings.CutPrefix(e.Key, link.ClusterSteps+".")
 	_, err := fmt.Sscanf(position, "%d.%d", &row, &column)
 	switch {
 	case e.Act == actAddStep:
 		p.Focus(ui.ElementID(link.FieldName(link.ClusterSteps, len(steps), 0)))
-		steps = append(steps, p.NewStep(e.Value, "10"))
+		steps = append(steps, p.Store.NewStep(e.Value, "10"))
 	case e.Act == actRemoveStep:
 		row, _ = strconv.Atoi(e.Value)
 		p.Focus(actAddStep)
@@ -74,7 +74,7 @@ func (v *View) handleSteps(e ui.Event) bool {
 	case e.Act != ui.ActInput || !isField || err != nil || row >= len(steps):
 		return false
 	case column == 0:
-		steps[row] = p.NewStep(e.Value, steps[row].Day)
+		steps[row] = p.Store.NewStep(e.Value, steps[row].Day)
 	case column == 1:
 		steps[row].Day = e.Value
 	case column-2 < len(steps[row].Args):
@@ -82,9 +82,9 @@ func (v *View) handleSteps(e ui.Event) bool {
 	}
 	if changed := (view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps(steps)}); e.Act == actAddStep {
 		v.shownCase = ""
-		p.SolveFor(view.Fit, changed) // only that question follows scheduled changes
+		p.Store.SolveFor(view.Fit, changed) // only that question follows scheduled changes
 	} else {
-		p.SetFields(e.Key, changed)
+		p.Store.SetFields(e.Key, changed)
 	}
 	return true
 }

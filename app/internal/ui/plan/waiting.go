@@ -26,13 +26,13 @@ type waiting struct {
 // response requests both parts of the answer, and returns the one to draw.
 func (v *View) response() store.Result[view.Plan] {
 	p, w := v.page, &v.wait
-	request := p.PlanRequest()
-	response := p.Use(view.PlanPanel, request)
+	request := p.Store.PlanRequest()
+	response := p.Store.Use(view.PlanPanel, request)
 	if response.Stale {
 		return response
 	}
 	if response.Data.LacksFixes {
-		if whole := p.Use(view.PlanFixesPanel, request); whole.Stale {
+		if whole := p.Store.Use(view.PlanFixesPanel, request); whole.Stale {
 			response.Stale = v.waitsForFixes(response.Data)
 		} else {
 			response = whole
@@ -49,7 +49,7 @@ func (v *View) waitsForFixes(verdict *view.Plan) bool {
 		w.verdict = verdict
 		p.After(fixesTimer, fixesDelay, func() {
 			isHeld := !w.hasSlowFixes
-			if w.hasSlowFixes = p.IsAsking(view.PlanFixesPanel); isHeld && v.outdated {
+			if w.hasSlowFixes = p.Store.IsAsking(view.PlanFixesPanel); isHeld && v.outdated {
 				p.Dispatch(func() {})
 			}
 		})
@@ -60,7 +60,7 @@ func (v *View) waitsForFixes(verdict *view.Plan) bool {
 // awaitAnswer follows a key whose answer is on its way. Only an error does not wait for that answer before it is removed.
 func (v *View) awaitAnswer() {
 	v.outdated = true
-	v.page.Cancel(view.PlanFixesPanel) // the worker would finish the fixes for the last key first
+	v.page.Store.Cancel(view.PlanFixesPanel) // the worker would finish the fixes for the last key first
 	if v.problems == nil {
 		v.page.RenderWithAnswer(func() { v.wait.isOverdue = true })
 	}

@@ -8,8 +8,8 @@ import (
 
 // empty draws what stands beside the empty field.
 func empty(p *ui.Page) []any {
-	notices := p.Notices()
-	if p.Running.Forgotten {
+	notices := p.Store.Notices()
+	if p.Store.Running.Forgotten {
 		notices = append(notices, view.Noticef(view.Info, "Add your output again. It is never stored, so it is gone after a reload."))
 	}
 	const example = "#" + store.ExampleCluster

@@ -99,7 +99,7 @@ func (s *state) freeOptions() any {
 	p := s.page
 	result := store.Result[view.FreeSpace]{Stale: true}
 	if !s.forecast.Stale && s.problems == nil {
-		result = p.Use(view.FreeSpacePanel, p.FreeRequest())
+		result = p.Store.Use(view.FreeSpacePanel, p.Store.FreeRequest())
 	}
 	free := cmp.Or(result.Data, &view.FreeSpace{})
 	var options []any
@@ -119,7 +119,7 @@ func (s *state) freeOptions() any {
 			ui.El("h3", "Apply the what-if"), ui.Each(free.Changes, func(c view.RunningChange) ui.Node { return s.change(c, result.Stale) }))),
 		ui.When(len(free.First) > 0 && !result.Stale, ui.El("div#free-first", ui.El("h3", "First"), s.steps(free.First))),
 		ui.When(s.Selected != "", ui.El("div.cells",
-			ui.Cell(view.Field{Key: freeField, Like: store.TopicSize, Label: "Free at least", Text: p.Running.Free, Placeholder: free.Amount, Problem: p.NoteProblem(freeField, free.Problem)}),
+			ui.Cell(view.Field{Key: freeField, Like: store.TopicSize, Label: "Free at least", Text: p.Store.Running.Free, Placeholder: free.Amount, Problem: p.NoteProblem(freeField, free.Problem)}),
 			ui.Cell(view.Field{Key: dirField, Label: "In log directory", Text: cmp.Or(free.Dir, s.Selected), Choices: slices.Concat(free.Offline, s.Selectable)}))),
 		ui.When(result.Data == nil && s.problems == nil, ui.Working()), ui.Progress(result.Progress),
 		ui.When(free.Lasting != "" && !result.Stale, ui.El("p", free.Lasting)),

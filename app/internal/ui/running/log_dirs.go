@@ -54,7 +54,7 @@ func (s *state) diskSize() any {
 // chart draws the selected log directory over time. A typed horizon keeps its field.
 func (s *state) chart() any {
 	p := s.page
-	if len(s.Dirs) == 0 || s.Chart.Height == 0 && p.Running.Settings.Get("horizon") == "" {
+	if len(s.Dirs) == 0 || s.Chart.Height == 0 && p.Store.Running.Settings.Get("horizon") == "" {
 		return nil
 	}
 	return ui.El("section.rows#running-chart", ui.Attrs{"aria-labelledby", "h-time"},

@@ -34,7 +34,7 @@ func (in *input) outputList(p *ui.Page) ui.Node {
 			rows = append(rows, in.groupRow(p, group))
 		}
 	}
-	for _, f := range p.Running.Files {
+	for _, f := range p.Store.Running.Files {
 		if f.Name != "" && !slices.ContainsFunc(in.outputs, func(o view.Output) bool { return o.File == f.Name }) {
 			rows = append(rows, ui.El("li.output.unused", ui.El("span.what", view.Clip(f.Name)), removeButton(f.Name)))
 		}
@@ -128,7 +128,7 @@ func removeButton(file string) ui.Node {
 // brokerChoice draws the menu of the brokers that an output may be from. A guess is an entry of its own, so that choosing the
 // same broker confirms it.
 func brokerChoice(p *ui.Page, o view.Output, place string) ui.Node {
-	chosen := p.ChosenBroker(o.Key)
+	chosen := p.Store.ChosenBroker(o.Key)
 	choices := []view.Choice{{Label: "Which broker?"}}
 	switch {
 	case chosen == "" && o.Guessed:
@@ -147,9 +147,9 @@ func (in *input) handleOutput(p *ui.Page, e ui.Event) bool {
 	index, _ := strconv.Atoi(e.Value)
 	switch {
 	case e.Act == ui.ActInput && isBroker:
-		p.SetBroker(key, e.Value)
+		p.Store.SetBroker(key, e.Value)
 	case e.Act == actRemoveFile:
-		p.RemoveFromRunning(e.Key)
+		p.Store.RemoveFromRunning(e.Key)
 	case e.Act != actSelectLines && e.Act != actRemoveOutput:
 		return false
 	case index >= len(in.outputs):
@@ -157,8 +157,8 @@ func (in *input) handleOutput(p *ui.Page, e ui.Event) bool {
 		o := in.outputs[index]
 		in.open, in.current = true, o.FirstLine
 		p.AfterRender(func() { browser.SelectLines(textID, o.FirstLine, o.LastLine) })
-	case in.outputsID == p.Running.FilesID: // otherwise its lines may have moved
-		p.RemoveOutput(in.outputs[index])
+	case in.outputsID == p.Store.Running.FilesID: // otherwise its lines may have moved
+		p.Store.RemoveOutput(in.outputs[index])
 	}
 	return true
 }

@@ -43,8 +43,8 @@ func fieldOf(setting string) string {
 // hasField reports whether an input has been typed. Once shown, its field stays, because it may have the focus.
 func (s *state) hasField(key string) bool {
 	p := s.page
-	id := whatIfField + key + ui.Int(p.Running.ID)
-	if p.Running.Settings.Get(key) != "" {
+	id := whatIfField + key + ui.Int(p.Store.Running.ID)
+	if p.Store.Running.Settings.Get(key) != "" {
 		p.SetOpen(id, true)
 	}
 	return p.IsOpen(id)
@@ -94,13 +94,13 @@ func (s *state) request() any {
 // askForDisk draws the field for a missing disk size, without which the headline has no verdict. An assumed size is in the legend.
 func (s *state) askForDisk() any {
 	isMissing := s.needs(view.EachDisk) || s.asked().Key == view.EachDisk && s.AssumedDisk == ""
-	return ui.When(isMissing && s.page.Running.Settings.Get(view.EachDisk) == "", ui.Ask(inputs[0]))
+	return ui.When(isMissing && s.page.Store.Running.Settings.Get(view.EachDisk) == "", ui.Ask(inputs[0]))
 }
 
 // askedField draws the field of [state.asked], or returns nil. A value that has been typed has its own field, even an invalid one.
 func (s *state) askedField() any {
 	asked := s.asked()
-	if asked.Key == "" || asked.Key == view.EachDisk || s.page.Running.Settings.Get(asked.Key) != "" {
+	if asked.Key == "" || asked.Key == view.EachDisk || s.page.Store.Running.Settings.Get(asked.Key) != "" {
 		return nil
 	}
 	return ui.Ask(asked)
@@ -144,7 +144,7 @@ func (s *state) commandsToPaste(name, lines string) any {
 
 // replacedFiles says which files the last ones have replaced.
 func (s *state) replacedFiles() (notices []view.Notice) {
-	if names := s.page.Running.Replaced; names != nil {
+	if names := s.page.Store.Running.Replaced; names != nil {
 		notices = append(notices, view.Noticef(view.Info, "The new input replaces the earlier %s. Undo restores it.", view.Clip(strings.Join(names, ", "))))
 	}
 	return notices
@@ -182,7 +182,7 @@ func (s *state) assumptions() any {
 	if len(s.Assumptions)+len(s.Caveats)+len(gaps)+len(fields) == 0 {
 		return nil
 	}
-	p.OpenWhen(assumptionsID, len(s.Dirs) == 0 && s.HasForecast && s.Request == nil && !s.NeedsRecordSize && p.Running.Settings.Get("record.value") == "")
+	p.OpenWhen(assumptionsID, len(s.Dirs) == 0 && s.HasForecast && s.Request == nil && !s.NeedsRecordSize && p.Store.Running.Settings.Get("record.value") == "")
 	return p.Fold(assumptionsID, "Assumptions", ui.If(len(gaps)+len(fields) > 0, "And what else you can add"), func() any {
 		return []any{
 			ui.El("ul.lines", ui.Each(s.Assumptions, func(a view.Assumption) ui.Node { return ui.El("li", a.Why) }),

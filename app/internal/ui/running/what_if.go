@@ -28,7 +28,7 @@ func (s *state) editable(e view.Editable, label string) editable {
 
 // isMeasured reports whether a text restores the measured value of a what-if, so that the value is a measurement again.
 func (v *View) isMeasured(p *ui.Page, key, text string) bool {
-	if v.last == nil || p.Running.Settings.Get(key[strings.LastIndexByte(key, ':')+1:]) != "" { // it overrides a value for all
+	if v.last == nil || p.Store.Running.Settings.Get(key[strings.LastIndexByte(key, ':')+1:]) != "" { // it overrides a value for all
 		return false
 	}
 	var fields []view.Editable
@@ -67,7 +67,7 @@ func (s *state) effect() any {
 	if s.Tried == nil {
 		return nil
 	}
-	whatIfs := slices.DeleteFunc(slices.Clone(s.page.Running.Settings), func(p view.Pair) bool { return s.Inputs.Get(p.Key) != "" })
+	whatIfs := slices.DeleteFunc(slices.Clone(s.page.Store.Running.Settings), func(p view.Pair) bool { return s.Inputs.Get(p.Key) != "" })
 	return ui.El("div.effect#what-if", ui.Attrs{"class", ui.If(s.stale, "outdated-part"), "data-focus-after", "answer"},
 		ui.El("p", ui.Attrs{"role", "status"}, ui.El("span.pill", "What-if"), " ", s.Tried.Effect),
 		ui.El("div.row", ui.Button("#what-if-reset", undo(whatIfs))))
@@ -113,7 +113,7 @@ func (s *state) servicesButton() any {
 func (s *state) services() ui.Node {
 	p := s.page
 	return p.Dialog(actServices, "Managed services", func() any {
-		check := p.Use(view.ServicesPanel, p.RunningRequest())
+		check := p.Store.Use(view.ServicesPanel, p.Store.RunningRequest())
 		if check.Stale {
 			return ui.Working()
 		}

@@ -44,7 +44,7 @@ var themes = []view.Choice{
 // Render draws the dialog. result is the current view's, and may be nil.
 func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 	return p.Dialog(dialogID, "Share", func() any {
-		shared := p.SharedLink()
+		shared := p.Store.SharedLink()
 		if shared.NoLink != "" {
 			return d.withoutLink(p, result, shared)
 		}
@@ -56,7 +56,7 @@ func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 		}
 		return []any{
 			problemNotice(p),
-			ui.When(p.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
+			ui.When(p.Store.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
 			exampleNotice(p),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", address, 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
@@ -77,8 +77,8 @@ func problemNotice(p *ui.Page) any {
 
 // exampleNotice names the values that are not the user's own. No link or figure marks them.
 func exampleNotice(p *ui.Page) any {
-	figures := p.ExampleFigures()
-	return ui.When(p.ShowsPlan() && figures != "", ui.El("div#share-example",
+	figures := p.Store.ExampleFigures()
+	return ui.When(p.Store.ShowsPlan() && figures != "", ui.El("div#share-example",
 		ui.Notice(view.Noticef(view.Warning, "%s Your readers will take these values for your cluster's.", view.Strong(figures)))))
 }
 
@@ -88,7 +88,7 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.Share
 	var notice view.Notice
 	var picture any
 	switch {
-	case p.ShowsRunning():
+	case p.Store.ShowsRunning():
 		notice = view.Noticef(view.Warning, "%s Its reader would see an empty page. Send the report or the picture, or the files themselves.",
 			view.Strong("A link cannot hold a snapshot or pasted files."))
 	case shared.LosesFiles:
@@ -96,14 +96,14 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.Share
 			view.Strong("A link cannot hold all that the files say or leave open."))
 	case shared.Differs:
 		notice = view.Noticef(view.Warning, "%s Send the plan's file, or this report.", view.Strong("A link would open another answer."))
-	case view.IsKeepable(p.Plan) || !p.ShowsFiles():
+	case view.IsKeepable(p.Store.Plan) || !p.Store.ShowsFiles():
 		notice = view.Noticef(view.Warning, "%s Send its file, or this report.", view.Strong("This plan is too large for a link."))
 	default:
 		notice = view.Noticef(view.Warning, "%s Its reader would see another cluster. Send the plan's file, or this report.",
 			view.Strong("A link cannot hold the pasted files."))
 		picture = ui.El("p.cap", view.Sprintf("To draw a card of the files, run %s.", view.Code("partsize render cluster FILE")))
 	}
-	if p.ShowsPlan() {
+	if p.Store.ShowsPlan() {
 		notice = notice.With(view.Action{Label: "Save as a file", Act: view.ActSavePlan})
 	}
 	if card != nil {
@@ -128,12 +128,12 @@ func (d *Dialog) figure(p *ui.Page, shared store.SharedLink) store.Result[view.C
 	if d.link != shared.Fragment {
 		d.link, d.fields = shared.Fragment, nil
 	}
-	r := p.CardRequest(shared, d.theme)
-	if p.Cursor != view.AutoCursor && !p.ShowsScannedTopic() {
-		r.Options = r.Options.With(link.At, p.Cursor.Text())
+	r := p.Store.CardRequest(shared, d.theme)
+	if p.Store.Cursor != view.AutoCursor && !p.Store.ShowsScannedTopic() {
+		r.Options = r.Options.With(link.At, p.Store.Cursor.Text())
 	}
 	r.Options = r.Options.With(view.CardSite, browser.SiteURL()).With(view.CardFields, strings.Join(d.fields, ","))
-	return p.Use(view.CardPanel, r)
+	return p.Store.Use(view.CardPanel, r)
 }
 
 // figureSection draws the preview and the snippets of the figure. Outdated snippets are never offered.
@@ -172,7 +172,7 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 	switch {
 	case e.Act == ActOpen:
 		d.status = ""
-		p.ShowDialog(dialogID, cmp.Or(ui.If(p.SharedLink().NoLink != "", reportID), linkID)+"-copy")
+		p.ShowDialog(dialogID, cmp.Or(ui.If(p.Store.SharedLink().NoLink != "", reportID), linkID)+"-copy")
 	case e.Act == actCopy:
 		d.copy(p, e.Key)
 	case e.Act == ui.ActInput && e.Key == themeField:
@@ -186,8 +186,8 @@ func (d *Dialog) Handle(p *ui.Page, e ui.Event) bool {
 }
 
 func (d *Dialog) copy(p *ui.Page, id string) {
-	if id == linkID && p.Link() != view.DefaultLink {
-		browser.AddRecentLink(p.Link())
+	if id == linkID && p.Store.Link() != view.DefaultLink {
+		browser.AddRecentLink(p.Store.Link())
 	}
 	if d.status = ""; browser.Value(id) == "" {
 		d.status = "The result is being updated. Try again in a moment."

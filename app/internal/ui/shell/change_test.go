@@ -52,7 +52,7 @@ func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 	v := sixBrokers(t).fill("today:disk.used=70")
 	for _, factor := range []string{"+30%", "+30", "1.3x", "1.3"} {
 		assert.Equal(t, "91 %", v.fill("throughput.factor="+factor).usage(), factor)
-		assert.Equal(t, v.shows(view.FactorKey), visit(t, v.Link()).shows(view.FactorKey))
+		assert.Equal(t, v.shows(view.FactorKey), visit(t, v.Page.Store.Link()).shows(view.FactorKey))
 	}
 	assert.Contains(t, v.text("picture"), "Above 80 % from here")
 	assert.Equal(t, "true", v.fill("throughput.factor=30%").field(view.FactorKey).attribute("aria-invalid"), "it may mean 0.3x or 1.3x")
@@ -60,14 +60,14 @@ func TestUsageSufficesUntilTheRetentionChanges(t *testing.T) {
 	assert.Contains(t, v.text("sentence"), "What is the retention time today?")
 	assert.True(t, v.field("today:retention.ms").is("needed"))
 	assert.Equal(t, "117 %", v.fill("today:retention.ms=3").usage())
-	assert.Equal(t, v.text("sentence"), visit(t, v.Link()).text("sentence"))
+	assert.Equal(t, v.text("sentence"), visit(t, v.Page.Store.Link()).text("sentence"))
 }
 
 func TestUsageIsTheTotalBesideTopics(t *testing.T) {
 	t.Parallel()
 	v := withOrders(t).fill("today:disk.used=40 topics.0.retention.ms=6")
 	assert.Regexp(t, "^7[23] %", v.usage())
-	assert.Equal(t, v.usage(), visit(t, v.Link()).usage())
+	assert.Equal(t, v.usage(), visit(t, v.Page.Store.Link()).usage())
 	v.fill("today:disk.used=20")
 	assert.Equal(t, "true", v.field("today:disk.used").attribute("aria-invalid"))
 
@@ -85,7 +85,7 @@ func TestRowShowsTheThroughputThatIsSimulated(t *testing.T) {
 	assert.Equal(t, "20MB/s", v.field("topics.0.topic.produce").attribute("placeholder"))
 	assert.Equal(t, "65 %", v.usage())
 	v.fill("topics.0.topic.produce=10")
-	for _, v := range []*visitor{v, visit(t, v.Link())} {
+	for _, v := range []*visitor{v, visit(t, v.Page.Store.Link())} {
 		assert.Contains(t, v.text("topics"), "instead of 2x")
 		assert.Equal(t, "33 %", v.usage(), "a Try that equals Today replaces the factor too")
 	}
@@ -107,8 +107,8 @@ func TestPlainNumberHasTheUnitOfTodayOrOfTheRowAbove(t *testing.T) {
 func TestExampleNeverPassesForTheUsersCluster(t *testing.T) {
 	t.Parallel()
 	const change = "Change a running cluster"
-	assert.Equal(t, store.EmptyChangeLink(), visit(t, newPlan).click(change).Link())
-	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.ChangeExample.Link()).click("Enter my cluster").Link())
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, newPlan).click(change).Page.Store.Link())
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.ChangeExample.Link()).click("Enter my cluster").Page.Store.Link())
 
 	v := visit(t, store.ChangeExample.Link()).fill("today:disk=4 today:disk.used=70 throughput.factor=1.3")
 	assert.NotEmpty(t, v.text("is-example"))
@@ -124,13 +124,13 @@ func TestExampleNeverPassesForTheUsersCluster(t *testing.T) {
 func TestSwitchLosesNothing(t *testing.T) {
 	t.Parallel()
 	v := withOrders(t).fill("today:disk.used=40 brokers=8").click("Add a topic").fill("topics.1.topic.produce=1")
-	change := v.Plan
+	change := v.Page.Store.Plan
 	assert.Equal(t, "6", v.click("New cluster").shows("brokers"))
-	assert.True(t, v.click("Change a running cluster").Plan.Equal(*change))
-	v.Undo()
-	assert.Nil(t, v.Plan.Baseline)
-	v.Undo()
-	assert.Same(t, change, v.Plan)
+	assert.True(t, v.click("Change a running cluster").Page.Store.Plan.Equal(*change))
+	v.Page.Store.Undo()
+	assert.Nil(t, v.Page.Store.Plan.Baseline)
+	v.Page.Store.Undo()
+	assert.Same(t, change, v.Page.Store.Plan)
 }
 
 func TestNewMeasurementWithdrawsTheConfirmation(t *testing.T) {
@@ -140,7 +140,7 @@ func TestNewMeasurementWithdrawsTheConfirmation(t *testing.T) {
 	require.Contains(t, v.text("sentence"), condition)
 	v.click("The usage has stopped growing").fill("throughput.factor=1.3")
 	assert.NotContains(t, v.text("sentence"), condition)
-	assert.Equal(t, v.text("sentence"), visit(t, v.Link()).text("sentence"))
+	assert.Equal(t, v.text("sentence"), visit(t, v.Page.Store.Link()).text("sentence"))
 	assert.Contains(t, v.fill("today:disk.used=55").text("sentence"), condition)
 }
 
@@ -164,10 +164,10 @@ func TestFixesAndSolutionsFillInTry(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			v := start(t)
-			today, tried := v.Plan.Baseline, v.Link()
+			today, tried := v.Page.Store.Plan.Baseline, v.Page.Store.Link()
 			assertFits := func(v *visitor, step string) {
 				assert.Regexp(t, `^([67]\d|80) %`, v.usage(), "%s: %s %v", step, v.text("sentence"), v.errors())
-				assert.True(t, today.Equal(*v.Plan.Baseline), step)
+				assert.True(t, today.Equal(*v.Page.Store.Plan.Baseline), step)
 			}
 			fixes := v.find(func(c control) bool { return c.attribute("data-act") == view.ActFix })
 			require.GreaterOrEqual(t, len(fixes), 2)
@@ -195,14 +195,14 @@ func TestRemovalsOfAReleasedLinkCanBeRestored(t *testing.T) {
 	assert.Contains(t, v.text("topics"), "segment.ms 1h removed")
 	assert.Regexp(t, "All other settings Racks[^,]* 3 removed", v.text("settings"))
 	assert.Equal(t, "removed", v.field("topics.0.retention.ms").attribute("placeholder"))
-	v.SetOpen(ui.OtherSettingsID, true)
+	v.Page.SetOpen(ui.OtherSettingsID, true)
 	v.click("24 × 3 replicas")
 	for range 4 {
 		v.click("Restore")
 	}
-	restored := *v.Plan
+	restored := *v.Page.Store.Plan
 	restored.Baseline = nil
-	assert.True(t, restored.Equal(*v.Plan.Baseline))
+	assert.True(t, restored.Equal(*v.Page.Store.Plan.Baseline))
 }
 
 func TestRowForTheUsageInAReleasedLinkHoldsAllData(t *testing.T) {
@@ -217,24 +217,24 @@ func TestRowForTheUsageInAReleasedLinkHoldsAllData(t *testing.T) {
 func TestLockHoldsForBothColumns(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.ChangeExample.Link())
-	v.Locked = []string{"brokers", "retention.ms"}
-	opened := v.Plan
+	v.Page.Store.Locked = []string{"brokers", "retention.ms"}
+	opened := v.Page.Store.Plan
 	for _, name := range []string{"brokers", "retention.ms", "topics.0.retention.ms"} {
 		for _, name := range []string{name, view.TodayField(name)} {
 			v.fill(name + "=9 " + name + "=")
 			assert.NotEmpty(t, v.field(name).attribute("readonly"), name)
 		}
 	}
-	assert.Same(t, opened, v.Plan)
+	assert.Same(t, opened, v.Page.Store.Plan)
 }
 
 func TestLogOfAChangedTopicTriesTheChange(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.ChangeExample.Link())
 	v.enter("topics.0.topic.produce", "2x")
-	v.OpenLog(0)
-	assert.Equal(t, "3d", v.Valid.Get("retention.ms"))
-	assert.ElementsMatch(t, link.Decode("topic.produce=20MB/s&retention.ms=12d"), v.Tried())
+	v.Page.Store.OpenLog(0)
+	assert.Equal(t, "3d", v.Page.Store.Valid.Get("retention.ms"))
+	assert.ElementsMatch(t, link.Decode("topic.produce=20MB/s&retention.ms=12d"), v.Page.Store.Tried())
 }
 
 func TestProblemIsInTheColumnThatCausesIt(t *testing.T) {
@@ -282,9 +282,9 @@ func TestThroughputsKeepTodaysUnitsOnAnyDisk(t *testing.T) {
 func TestAChangeToADashboardsRetentionHasCommands(t *testing.T) {
 	t.Parallel()
 	commands := func(v *visitor) view.Export {
-		r := v.PlanRequest()
+		r := v.Page.Store.PlanRequest()
 		r.Item = view.ExportCommand
-		return *v.Use(view.PlanExportPanel, r).Data
+		return *v.Page.Store.Use(view.PlanExportPanel, r).Data
 	}
 	v := sixBrokers(t).fill("today:disk.used=55 today:retention.ms=7d retention.ms=3d")
 	assert.Contains(t, commands(v).Text, "--add-config retention.ms=259200000")

@@ -9,9 +9,9 @@ import (
 )
 
 func (v *visitor) commands() view.Export {
-	r := v.PlanRequest()
+	r := v.Page.Store.PlanRequest()
 	r.Item = view.ExportCommand
-	return *v.Use(view.PlanExportPanel, r).Data
+	return *v.Page.Store.Use(view.PlanExportPanel, r).Data
 }
 
 func TestGuardsANewTopicKeepsTheCutAndNeverGetsItsRetention(t *testing.T) {

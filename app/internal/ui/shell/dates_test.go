@@ -38,19 +38,19 @@ func (v *visitor) remarks() (text string) {
 func TestATypedDateStaysThatDate(t *testing.T) {
 	inJanuary2000(t, func(t *testing.T) {
 		v := saleInOctober(t)
-		v.Enter("horizon", "2000-12-01")
+		v.Page.Store.Enter("horizon", "2000-12-01")
 		v.render()
 		assert.Empty(t, v.errors())
 		assert.Equal(t, "2000-10-28", v.shows(view.StartKey))
-		assert.Equal(t, "2000-01-02", v.Plan.Cluster.Get(view.DayKey))
-		level, link := v.usage(), v.Link()
+		assert.Equal(t, "2000-01-02", v.Page.Store.Plan.Cluster.Get(view.DayKey))
+		level, link := v.usage(), v.Page.Store.Link()
 		assert.Regexp(t, "^7[3-8] %", level)
 		assertKept(t, v)
 
 		time.Sleep(295 * aDay)
 		v = visit(t, link)
 		assert.Equal(t, level, v.usage())
-		assert.Equal(t, "2000-12-01", v.Text("horizon"))
+		assert.Equal(t, "2000-12-01", v.Page.Store.Text("horizon"))
 		assert.Contains(t, v.remarks(), "figures are 295 days old")
 		assert.NotContains(t, v.remarks(), "has passed")
 		assert.Equal(t, level, v.fill("throughput.in= throughput.in=2000-10-28").usage(), "retyping the date leaves the figures as old as they are")
@@ -69,7 +69,7 @@ func TestATypedDateStaysThatDate(t *testing.T) {
 
 func TestAPlanWithoutADateHasNoDay(t *testing.T) {
 	inJanuary2000(t, func(t *testing.T) {
-		assert.NotContains(t, saleInOctober(t).fill("throughput.in=300").Link(), view.DayKey)
+		assert.NotContains(t, saleInOctober(t).fill("throughput.in=300").Page.Store.Link(), view.DayKey)
 	})
 }
 

@@ -70,10 +70,10 @@ func valuesOf(key string) []string {
 
 // answer returns the verdict of the open plan, or nil if it has none.
 func (v *visitor) answer() *view.Plan {
-	if !store.WithMeasuredRetentions(*v.Plan).Equal(*v.Plan) || v.LacksUnit() { // the form asks for a value
+	if !store.WithMeasuredRetentions(*v.Page.Store.Plan).Equal(*v.Page.Store.Plan) || v.Page.Store.LacksUnit() { // the form asks for a value
 		return nil
 	}
-	plan := v.Use(view.PlanPanel, v.PlanRequest()).Data
+	plan := v.Page.Store.Use(view.PlanPanel, v.Page.Store.PlanRequest()).Data
 	if plan.Problems != nil || plan.Incomplete {
 		return nil
 	}
@@ -82,13 +82,13 @@ func (v *visitor) answer() *view.Plan {
 
 // attempt makes an edit, and reports whether it has stayed.
 func (p *planner) attempt(edit func()) bool {
-	before := p.Plan
-	p.EndGesture()
-	if edit(); p.Plan != before && p.answer() != nil {
+	before := p.Page.Store.Plan
+	p.Page.Store.EndGesture()
+	if edit(); p.Page.Store.Plan != before && p.answer() != nil {
 		return true
 	}
-	for p.Plan != before {
-		p.Undo()
+	for p.Page.Store.Plan != before {
+		p.Page.Store.Undo()
 	}
 	return false
 }
@@ -97,7 +97,7 @@ func (p *planner) attempt(edit func()) bool {
 func (p *planner) typeAll(row int, fields string) {
 	for field := range strings.FieldsSeq(strings.ReplaceAll(fields, "#", view.RowField(row, ""))) {
 		name, text, _ := strings.Cut(field, "=")
-		p.Enter(name, text)
+		p.Page.Store.Enter(name, text)
 	}
 }
 
@@ -132,8 +132,8 @@ func (p *planner) enterTogether(keys []string) (left []string) {
 	for len(fields) > 0 {
 		var problems []view.Problem
 		if p.attempt(func() {
-			p.SetFields("", fields...)
-			problems = p.Use(view.PlanPanel, p.PlanRequest()).Data.Problems
+			p.Page.Store.SetFields("", fields...)
+			problems = p.Page.Store.Use(view.PlanPanel, p.Page.Store.PlanRequest()).Data.Problems
 		}) {
 			break
 		}
@@ -162,8 +162,8 @@ func (p *planner) enterKey(key, partner string) bool {
 	for _, field := range shuffled(p.Rand, p.fieldsOf(key)) {
 		for _, value := range shuffled(p.Rand, valuesOf(key)) {
 			edit := func() {
-				if p.Enter(field, value); partner != "" {
-					p.Enter(strings.TrimSuffix(field, key)+partner, cmp.Or(partnerValue(partner), value))
+				if p.Page.Store.Enter(field, value); partner != "" {
+					p.Page.Store.Enter(strings.TrimSuffix(field, key)+partner, cmp.Or(partnerValue(partner), value))
 				}
 			}
 			if store.SettingProblem(key, value) == "" && p.attempt(edit) {
@@ -179,10 +179,10 @@ func (p *planner) fieldsOf(key string) (fields []string) {
 	if key != view.NameKey {
 		fields = []string{key}
 	}
-	if rows := len(view.TopicsOf(p.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
+	if rows := len(view.TopicsOf(p.Page.Store.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
 		fields = append(fields, view.RowField(rows-1, key))
 	}
-	if view.IsChange(p.Plan) && !view.IsGoal(key) {
+	if view.IsChange(p.Page.Store.Plan) && !view.IsGoal(key) {
 		for _, field := range fields {
 			fields = append(fields, view.TodayField(field))
 		}
@@ -211,12 +211,12 @@ var topicKinds = []string{
 }
 
 func (p *planner) addTopic(column, name, kind string) {
-	if view.IsChange(p.Plan) || p.Plan.Topics[0].Name != "" {
-		p.AddTopic()
+	if view.IsChange(p.Page.Store.Plan) || p.Page.Store.Plan.Topics[0].Name != "" {
+		p.Page.Store.AddTopic()
 	}
-	row := len(p.Plan.Topics) - 1
+	row := len(p.Page.Store.Plan.Topics) - 1
 	p.typeAll(row, "#topic.name="+name)
-	if !view.IsChange(p.Plan) && strings.Contains(kind, "topic.size") {
+	if !view.IsChange(p.Page.Store.Plan) && strings.Contains(kind, "topic.size") {
 		kind += " #measured.retention.ms=2d"
 	}
 	p.typeAll(row, strings.ReplaceAll(fmt.Sprintf("#partitions=%d #replication.factor=3 %s", pick(p.Rand, 4, 6, 9), kind), "#", column+"#"))
@@ -250,22 +250,22 @@ var planShapes = []func(*planner){
 		p.typeAll(0, pick(p.Rand, "#retention.ms=14d", "retention.ms=2d", "brokers=5"))
 	},
 	func(p *planner) { // a new cluster
-		p.PlanNewCluster()
+		p.Page.Store.PlanNewCluster()
 		p.typeAll(0, "brokers=6 disk=500GB")
 		for _, name := range []string{"orders", "clicks", "audit"}[:1+p.IntN(3)] {
 			p.addTopic("", name, pick(p.Rand, topicKinds...))
 		}
 	},
 	func(p *planner) { // the retention of one topic
-		p.PlanNewCluster()
+		p.Page.Store.PlanNewCluster()
 		p.typeAll(0, "brokers=6 disk=500GB")
 		p.addTopic("", "orders", topicKinds[0])
 		p.addTopic("", "clicks", topicKinds[1])
-		p.SolveFor("retention")
-		p.ChooseTopic(1)
+		p.Page.Store.SolveFor("retention")
+		p.Page.Store.ChooseTopic(1)
 	},
 	func(p *planner) { // pasted topics, and a value under its usual name
-		p.Open("view=cluster&c-source=scenario&brokers=6&disk=500GB&topic.name=orders&topic.produce=400kB/s&partitions=6&replication.factor=3" +
+		p.Page.Store.Open("view=cluster&c-source=scenario&brokers=6&disk=500GB&topic.name=orders&topic.produce=400kB/s&partitions=6&replication.factor=3" +
 			"&retention.ms=3d&segment.ms=1d&unknown=segment.bytes&inherited=retention.ms&maybe.inherited=segment.ms&today=retention.ms:3d&disk.usage=70%25" +
 			"&more.topics=clicks,6,3,100kB/s,,retention.ms%3D2d unknown%3Dsegment.ms inherited%3Dretention.ms")
 	},
@@ -273,15 +273,15 @@ var planShapes = []func(*planner){
 
 // otherEdits are those that enter no key of the tables.
 var otherEdits = []func(*planner){
-	func(p *planner) { p.SolveFor(pick(p.Rand, store.Questions(p.Plan.Cluster)...)) },
+	func(p *planner) { p.Page.Store.SolveFor(pick(p.Rand, store.Questions(p.Page.Store.Plan.Cluster)...)) },
 	func(p *planner) {
-		step := p.NewStep(pick(p.Rand, p.StepKinds()...).Name, "10")
-		p.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})
+		step := p.Page.Store.NewStep(pick(p.Rand, p.Page.Store.StepKinds()...).Name, "10")
+		p.Page.Store.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})
 	},
-	func(p *planner) { p.Enter("disk", "500GB, 500GB, 500GB, 800GB, 800GB, 800GB") },
-	func(p *planner) { p.SetFields("", view.Pair{Key: view.SteadyKey, Value: view.SteadyState}) },
-	func(p *planner) { p.RemoveTopic(p.IntN(len(p.Plan.Topics))) },
-	func(p *planner) { p.PlanChange() },
+	func(p *planner) { p.Page.Store.Enter("disk", "500GB, 500GB, 500GB, 800GB, 800GB, 800GB") },
+	func(p *planner) { p.Page.Store.SetFields("", view.Pair{Key: view.SteadyKey, Value: view.SteadyState}) },
+	func(p *planner) { p.Page.Store.RemoveTopic(p.IntN(len(p.Page.Store.Plan.Topics))) },
+	func(p *planner) { p.Page.Store.PlanChange() },
 	func(p *planner) { p.runOnServiceWith("") },
 }
 
@@ -291,7 +291,7 @@ func (p *planner) runOnServiceWith(option string) {
 		for _, plan := range shuffled(p.Rand, service.Plans) {
 			offered := view.ServiceOf(view.Pairs{{Key: link.Service, Value: service.ID}, {Key: link.Plan, Value: plan.ID}}).Options
 			if option == "" || slices.ContainsFunc(offered, func(f view.Field) bool { return f.Key == option }) {
-				p.RunOn(service.ID, plan.ID)
+				p.Page.Store.RunOn(service.ID, plan.ID)
 				return
 			}
 		}

@@ -25,7 +25,7 @@ const (
 func (sh *Shell) root(selector string, content ...any) ui.Node {
 	e := ui.El(selector, content...).On("click", sh.onClick).On("input", sh.onInput).On("keydown", sh.onKey).On("submit", sh.onSubmit).
 		On("focusout", sh.onLeave)
-	if sh.Embed == nil {
+	if sh.Page.Embed == nil {
 		e = e.On("dragover", sh.onDrag).On("drop", sh.onDrag)
 	}
 	return e
@@ -39,7 +39,7 @@ func (sh *Shell) onClick(ctx app.Context, e app.Event) {
 			browser.SetBusy(true)
 			browser.HidePopovers()
 			sh.paste.Close()
-			sh.Follow(strings.TrimPrefix(fragment, "#"))
+			sh.Page.Follow(strings.TrimPrefix(fragment, "#"))
 			sh.fallback = "answer"
 		}
 		return
@@ -54,7 +54,7 @@ func (sh *Shell) onClick(ctx app.Context, e app.Event) {
 	if e.Get("detail").Int() == 0 && act != view.ActGo && act != view.ActUnfold {
 		sh.fallback = cmp.Or(map[string]string{actUndo: actRedo, actRedo: actUndo}[act], view.FieldID(event.Key))
 		if _, id := browser.Closest(e, "data-focus-after"); id != "" {
-			sh.Focus(id)
+			sh.Page.Focus(id)
 		}
 	}
 	sh.handle(event)
@@ -76,7 +76,7 @@ func (sh *Shell) onInput(ctx app.Context, e app.Event) {
 	defer browser.MarkRead(e)
 	event := fieldEvent(ui.ActInput, e)
 	event.Value = sh.completed(event)
-	if event.Key == "" || sh.Postpones(func() { sh.handle(event) }) {
+	if event.Key == "" || sh.Page.Postpones(func() { sh.handle(event) }) {
 		ctx.PreventUpdate()
 		sh.keepInputSoon()
 	}
@@ -89,7 +89,7 @@ func (sh *Shell) onKey(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 	case strings.HasPrefix(key, "Arrow"): // it steps from the value, and the field then shows the new one
 		event.Value = sh.completed(event)
-		sh.EndTyping()
+		sh.Page.Store.EndTyping()
 		sh.handle(event)
 	default:
 		sh.handle(event)
@@ -116,7 +116,7 @@ func (sh *Shell) onDrag(ctx app.Context, e app.Event) {
 // onToggle tracks which disclosures, popovers and dialogs are open.
 func (sh *Shell) onToggle(e app.Event) {
 	if element := e.Get("target"); element.Get("isConnected").Truthy() {
-		sh.Toggled(browser.Attribute(element, "id"), element.Call("matches", "[open], :popover-open").Bool())
+		sh.Page.Toggled(browser.Attribute(element, "id"), element.Call("matches", "[open], :popover-open").Bool())
 	}
 }
 
@@ -124,45 +124,45 @@ func (sh *Shell) onToggle(e app.Event) {
 func (sh *Shell) handle(e ui.Event) {
 	browser.SetBusy(true)
 	p := sh.Page
-	if sh.card.Handle(p, e) || sh.paste.Handle(p, e) || sh.menu.Handle(p, e) || sh.share.Handle(p, e) || sh.tab(sh.ViewName()).View.Handle(p, e) || p.Handle(e) {
+	if sh.card.Handle(p, e) || sh.paste.Handle(p, e) || sh.menu.Handle(p, e) || sh.share.Handle(p, e) || sh.tab(sh.Page.Store.ViewName()).View.Handle(p, e) || p.Handle(e) {
 		return
 	}
 	switch e.Act {
 	case ui.ActInput:
-		sh.Set(e.Key, e.Value)
+		sh.Page.Store.Set(e.Key, e.Value)
 	case view.ActSet:
-		sh.Apply(view.Pair{Key: e.Key, Value: e.Value})
+		sh.Page.Store.Apply(view.Pair{Key: e.Key, Value: e.Value})
 	case view.ActApply, view.ActFix:
-		sh.Apply(link.Decode(e.Value)...)
+		sh.Page.Store.Apply(link.Decode(e.Value)...)
 	case view.ActReset:
-		sh.Reset(e.Key)
+		sh.Page.Store.Reset(e.Key)
 	case ui.ActResetAll:
-		sh.ResetAll()
-		sh.FoldSettings()
+		sh.Page.Store.ResetAll()
+		sh.Page.FoldSettings()
 	case view.ActShareTopics:
-		sh.OpenPlan(sh.PlanWith(link.ListOf(e.Key)))
+		sh.Page.OpenPlan(sh.Page.Store.PlanWith(link.ListOf(e.Key)))
 	case view.ActRename:
-		sh.Rename(e.Key, e.Value)
+		sh.Page.Store.Rename(e.Key, e.Value)
 	case view.ActGo:
-		sh.GoTo(e.Key)
+		sh.Page.GoTo(e.Key)
 	case view.ActUnfold:
-		sh.Unfold(e.Key)
+		sh.Page.Unfold(e.Key)
 	case view.ActHelp:
 		sh.help = e.Key
 		field := e.DOM.Get("target").Call("closest", ".field")
-		sh.AfterRender(func() { browser.ShowPopover("help", field) })
+		sh.Page.AfterRender(func() { browser.ShowPopover("help", field) })
 	case view.ActStop:
-		sh.Stop()
+		sh.Page.Store.Stop()
 	case view.ActResume:
-		sh.Resume()
+		sh.Page.Store.Resume()
 	case view.ActForget:
-		sh.LinkProblems = nil
+		sh.Page.Store.LinkProblems = nil
 	case ui.ActClose:
 		browser.CloseDialog(e.Key)
 	case actUndo:
-		sh.Undo()
+		sh.Page.Store.Undo()
 	case actRedo:
-		sh.Redo()
+		sh.Page.Store.Redo()
 	case actTheme:
 		browser.SetTheme(e.Value)
 	case actUpdate:

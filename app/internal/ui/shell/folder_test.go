@@ -74,11 +74,11 @@ func TestARefusedFileIsToldWhatToDo(t *testing.T) {
 		"no files with Kafka content": filesOf("infra/README.md", "Hello"),
 		"choose the folder":           filesOf("main.tf", callOfModule, "main.tf", topicModule),
 		"Save its sheet as CSV":       filesOf("topics.xlsx", "PK\x03\x04\x00\x00"),
-		"seems to be cut off":         {{Data: view.EncodeDocument(*newPaster(t, newPlan).Plan)[:60]}},
+		"seems to be cut off":         {{Data: view.EncodeDocument(*newPaster(t, newPlan).Page.Store.Plan)[:60]}},
 	} {
 		p := newPaster(t, startPage)
-		p.Paste(files)
-		assert.True(t, p.AtStart && p.paste.IsOpen(), want)
+		p.Page.Paste(files)
+		assert.True(t, p.Page.AtStart && p.paste.IsOpen(), want)
 		assert.Contains(t, p.dialog(), want)
 	}
 }
@@ -104,6 +104,6 @@ func TestALocalModuleOfTopicsIsNeverSkippedInSilence(t *testing.T) {
 		assert.Equal(t, want, p.status(), module)
 	}
 	p := newPaster(t, startPage)
-	p.Paste(filesOf("main.tf", call+topic, "main.tf", strings.Replace(topicModule, "var.days", "3", 1)))
+	p.Page.Paste(filesOf("main.tf", call+topic, "main.tf", strings.Replace(topicModule, "var.days", "3", 1)))
 	assert.Contains(t, p.dialog(), "choose the folder")
 }

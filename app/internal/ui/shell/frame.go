@@ -19,11 +19,11 @@ func skipLink(label string) ui.Node {
 
 // link returns the link to a view. Each has its own prerendered page, so it also works without the program.
 func (sh *Shell) link(t Tab, label string, isCurrent bool) ui.Node {
-	fragment := "#" + sh.PartitionAddress()
+	fragment := "#" + sh.Page.Store.PartitionAddress()
 	if view.IsPlan(t.Name) {
-		fragment = "#" + sh.PlanAddress()
+		fragment = "#" + sh.Page.Store.PlanAddress()
 	} else if t.Name == view.RunningView {
-		fragment = "#" + sh.RunningAddress()
+		fragment = "#" + sh.Page.Store.RunningAddress()
 	}
 	if !app.IsClient { // a prerendered page has no input to return to
 		fragment = "#" + t.Example()
@@ -35,22 +35,22 @@ func (sh *Shell) header() ui.Node {
 	var tabs []ui.Node
 	for i, t := range sh.tabs {
 		if i == 0 || t.Group != sh.tabs[i-1].Group {
-			tabs = append(tabs, sh.link(t, t.Group, t.Group == sh.tab(sh.ViewName()).Group && !sh.AtStart))
+			tabs = append(tabs, sh.link(t, t.Group, t.Group == sh.tab(sh.Page.Store.ViewName()).Group && !sh.Page.AtStart))
 		}
 	}
 	theme := view.Action{Label: "Use the dark theme", Act: actTheme, Value: "dark"}
 	if app.IsClient && browser.IsDark() {
 		theme.Label, theme.Value = "Use the light theme", "light"
 	}
-	isEmpty := ui.If(sh.ShowsRunning() && len(sh.Running.Files) == 0, "true")
-	inView := func(button ui.Node) any { return ui.When(!sh.AtStart, button) }
+	isEmpty := ui.If(sh.Page.Store.ShowsRunning() && len(sh.Page.Store.Running.Files) == 0, "true")
+	inView := func(button ui.Node) any { return ui.When(!sh.Page.AtStart, button) }
 	icon := app.ElemSelfClosing("img").Attr("src", "/web/icon.svg").Attr("aria-hidden", "true").Attr("width", "20").Attr("height", "20")
 	return ui.El("header.top",
-		ui.El("a.brand", ui.Attrs{"href", "./", "data-link", "#", "aria-current", ui.If(sh.AtStart, "page")}, icon, "Partsize"), //text:no
+		ui.El("a.brand", ui.Attrs{"href", "./", "data-link", "#", "aria-current", ui.If(sh.Page.AtStart, "page")}, icon, "Partsize"), //text:no
 		ui.El("nav.views", ui.Attrs{"aria-label", "Views"}, tabs, ui.Anchor("docs/", "Manual")),
 		ui.El("div.row",
-			inView(ui.IconButton(".icon#undo", "↶", view.Action{Label: "Undo", Act: actUndo}, "disabled", ui.If(!sh.CanUndo(), "true"))),
-			inView(ui.IconButton(".icon#redo", "↷", view.Action{Label: "Redo", Act: actRedo}, "disabled", ui.If(!sh.CanRedo(), "true"))),
+			inView(ui.IconButton(".icon#undo", "↶", view.Action{Label: "Undo", Act: actUndo}, "disabled", ui.If(!sh.Page.Store.CanUndo(), "true"))),
+			inView(ui.IconButton(".icon#redo", "↷", view.Action{Label: "Redo", Act: actRedo}, "disabled", ui.If(!sh.Page.Store.CanRedo(), "true"))),
 			ui.IconButton(".icon#theme", "◐", theme),
 			inView(export.Button("disabled", isEmpty)),
 			inView(ui.Button("#share", view.Action{Label: "Share…", Act: share.ActOpen}, "aria-haspopup", "dialog", "disabled", isEmpty))))

@@ -34,7 +34,7 @@ func TestTheAnswerNamesTheFiguresThatAreStillTheExamples(t *testing.T) {
 		assert.Contains(t, v.text("sentence"), "93 days", "1.4 TB are free")
 		assert.NotContains(t, strings.ToLower(v.text("sentence")), "example")
 	}
-	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.GrowthExample.Link()).click("Enter my cluster").Link())
+	assert.Equal(t, store.EmptyChangeLink(), visit(t, store.GrowthExample.Link()).click("Enter my cluster").Page.Store.Link())
 	assert.Equal(t, "4TB", visit(t, store.GrowthExample.Link()).fill("today:disk=4").click("Enter my cluster").shows("today:disk"))
 }
 
@@ -82,19 +82,19 @@ func TestAnotherServiceReplacesOnlyAnUntouchedExample(t *testing.T) {
 	chain := visit(t, example)
 	for _, service := range provider.Services()[1:] {
 		for _, v := range []*visitor{visit(t, example), chain} {
-			v.RunOn(service.ID, "")
+			v.Page.Store.RunOn(service.ID, "")
 			v.render()
-			assert.Equal(t, service.ID, v.Text(link.Service))
+			assert.Equal(t, service.ID, v.Page.Store.Text(link.Service))
 			assert.Empty(t, v.errors(), service.ID)
-			assert.Equal(t, service.ID == "ibm-event-streams", len(v.Plan.Topics) > 1, service.ID)
+			assert.Equal(t, service.ID == "ibm-event-streams", len(v.Page.Store.Plan.Topics) > 1, service.ID)
 			assert.Empty(t, v.find(func(c control) bool { return c.attribute("data-verdict") == "fails" }), "%s: %s", service.ID, v.text("sentence"))
 		}
 	}
 	chain.enter(link.Service, "ibm-event-streams")
-	assert.Equal(t, visit(t, example).Link(), chain.Link())
+	assert.Equal(t, visit(t, example).Page.Store.Link(), chain.Page.Store.Link())
 
 	edited := visit(t, example).fill("topics.1.partitions=6")
-	topics := edited.Plan.Topics
+	topics := edited.Page.Store.Plan.Topics
 	edited.enter(link.Service, "apsaramq")
-	assert.Equal(t, topics, edited.Plan.Topics)
+	assert.Equal(t, topics, edited.Page.Store.Plan.Topics)
 }

@@ -12,10 +12,10 @@ import (
 func (sh *Shell) Render() ui.Node { return sh.render(browser.HoldsProblems()) }
 
 func (sh *Shell) render(holdsProblems bool) ui.Node {
-	sh.HoldsProblems = holdsProblems && sh.onScreen != nil
-	sh.NoteProblems(sh.PartitionProblems())
+	sh.Page.HoldsProblems = holdsProblems && sh.onScreen != nil
+	sh.Page.NoteProblems(sh.Page.Store.PartitionProblems())
 	page := sh.draw()
-	if isHeld := !sh.AcceptRender(); isHeld != sh.isHeld {
+	if isHeld := !sh.Page.AcceptRender(); isHeld != sh.isHeld {
 		sh.isHeld = isHeld
 		browser.Outdate(isHeld)
 	}
@@ -28,6 +28,6 @@ func (sh *Shell) render(holdsProblems bool) ui.Node {
 // showHeld shows the problem that has waited.
 func (sh *Shell) showHeld() {
 	if sh.isHeld {
-		sh.Dispatch(func() {})
+		sh.Page.Dispatch(func() {})
 	}
 }

@@ -17,12 +17,12 @@ func (v *visitor) hasField(name string) bool {
 // assertKept checks that the link and the saved file have the whole plan.
 func assertKept(t *testing.T, v *visitor) {
 	t.Helper()
-	linked := visit(t, v.Link())
-	assert.True(t, linked.Plan.Equal(*v.Plan), v.Link())
+	linked := visit(t, v.Page.Store.Link())
+	assert.True(t, linked.Page.Store.Plan.Equal(*v.Page.Store.Plan), v.Page.Store.Link())
 	assert.Equal(t, v.text("sentence"), linked.text("sentence"))
-	saved, err := view.DecodeDocument("plan.json", view.EncodeDocument(*v.Plan))
+	saved, err := view.DecodeDocument("plan.json", view.EncodeDocument(*v.Page.Store.Plan))
 	require.NoError(t, err)
-	assert.True(t, saved.Equal(*v.Plan))
+	assert.True(t, saved.Equal(*v.Page.Store.Plan))
 }
 
 func TestASaleEndsUnderTry(t *testing.T) {

@@ -22,7 +22,7 @@ const applyLabel = "Apply to the plan"
 func (b *browserTab) apply() {
 	b.click(applyLabel)
 	b.settle()
-	require.True(b.t, b.ShowsPlan())
+	require.True(b.t, b.Page.Store.ShowsPlan())
 }
 
 // Edits survive Back and Forward, are offered when the user leaves, and become the values of the plan.
@@ -40,21 +40,21 @@ func TestGuardsAnEditInALogIsNeverLost(t *testing.T) {
 				var typed view.Pairs
 				for _, i := range r.Perm(len(edits))[:2] {
 					typed = append(typed, edits[i])
-					[]func(key, value string){b.Set, b.SetTry}[r.IntN(2)](edits[i].Key, edits[i].Value)
+					[]func(key, value string){b.Page.Store.Set, b.Page.Store.SetTry}[r.IntN(2)](edits[i].Key, edits[i].Value)
 				}
 				requireTyped := func(when string) {
-					require.Subset(t, b.TriedSettings(), typed, when)
+					require.Subset(t, b.Page.Store.TriedSettings(), typed, when)
 				}
 				b.travel(-1)
 				require.NotContains(t, b.text("notices"), applyLabel, "on the plan")
 				b.travel(1)
 				requireTyped("after Forward")
-				if len(b.Plan.Files) == 0 {
-					require.Equal(t, b.text("sentence"), visit(t, b.Address()).text("sentence"), "in another browser")
+				if len(b.Page.Store.Plan.Files) == 0 {
+					require.Equal(t, b.text("sentence"), visit(t, b.Page.Store.Address()).text("sentence"), "in another browser")
 					b.reload()
 					requireTyped("after a reload")
 				}
-				require.Equal(t, len(b.Plan.Files) > 0, b.LosesLogEdits())
+				require.Equal(t, len(b.Page.Store.Plan.Files) > 0, b.Page.Store.LosesLogEdits())
 				if r.IntN(2) == 0 {
 					b.toPlan()
 					b.answer("apply")
@@ -75,15 +75,15 @@ func TestGuardsAShortMetadataRetentionReachesThePlan(t *testing.T) {
 	for _, kind := range []string{"new", "metadata row", "change"} {
 		b := tabWithPlan(t, kind)
 		b.log(0)
-		b.Set(view.MetadataRetention, "7d")
+		b.Page.Store.Set(view.MetadataRetention, "7d")
 		b.travel(-1)
-		b.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
+		b.Page.Store.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
 		b.settle()
 		assert.False(t, b.saysAtRisk(), kind)
 		b.travel(1)
 		assert.Contains(t, b.text("notices"), "metadata retention=7d", kind)
 		assert.True(t, b.saysAtRisk(), kind)
-		assert.Equal(t, "6", b.TriedSettings().Get("partitions"), kind)
+		assert.Equal(t, "6", b.Page.Store.TriedSettings().Get("partitions"), kind)
 		b.log(1)
 		b.apply()
 		assert.True(t, b.saysAtRisk(), kind)
@@ -95,20 +95,20 @@ func TestEditsOfALogCanBeDiscarded(t *testing.T) {
 	t.Parallel()
 	for _, leaves := range []bool{false, true} {
 		b := tabWithPlan(t, "new")
-		plan := b.Plan
+		plan := b.Page.Store.Plan
 		b.log(0)
-		b.Set("retention.ms", "90d")
+		b.Page.Store.Set("retention.ms", "90d")
 		if b.settle(); leaves {
 			b.toPlan()
 			b.answer("discard")
 		} else {
 			b.click("Discard")
 		}
-		assert.Equal(t, leaves, b.ShowsPlan())
+		assert.Equal(t, leaves, b.Page.Store.ShowsPlan())
 		assert.NotContains(t, b.text("notices"), applyLabel)
 		assert.False(t, b.saysAtRisk())
-		assert.Same(t, plan, b.Plan)
-		b.Undo()
+		assert.Same(t, plan, b.Page.Store.Plan)
+		b.Page.Store.Undo()
 		b.settle()
 		assert.Contains(t, b.text("notices"), "retention.ms=90d")
 	}
@@ -118,44 +118,44 @@ func TestAppliedEditsKeepTheColumnsOfAChange(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "change")
 	b.log(0)
-	b.Set("retention.ms", "20d")
-	b.SetTry("retention.ms", "40d")
+	b.Page.Store.Set("retention.ms", "20d")
+	b.Page.Store.SetTry("retention.ms", "40d")
 	b.settle()
 	b.apply()
-	assert.Equal(t, view.Entry{Today: "20d", Try: "40d"}, view.ChangeOf(b.Plan).Entry(0, "retention.ms"))
+	assert.Equal(t, view.Entry{Today: "20d", Try: "40d"}, view.ChangeOf(b.Page.Store.Plan).Entry(0, "retention.ms"))
 	b.log(0)
-	b.SetTry("retention.ms", "")
+	b.Page.Store.SetTry("retention.ms", "")
 	b.settle()
 	b.apply()
-	assert.Equal(t, view.Entry{Today: "20d"}, view.ChangeOf(b.Plan).Entry(0, "retention.ms"))
+	assert.Equal(t, view.Entry{Today: "20d"}, view.ChangeOf(b.Page.Store.Plan).Entry(0, "retention.ms"))
 }
 
 func TestAnAppliedRetentionKeepsWhatASizeWasMeasuredWith(t *testing.T) {
 	t.Parallel()
 	v := planOf(t, "brokers=3 disk=1TB", "orders topic.size=100GB partitions=3 replication.factor=3 retention.ms=3d measured.retention.ms=3d").openLog(0)
-	v.SetTry("retention.ms", "9d")
-	v.ApplyLog()
-	assert.Subset(t, v.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=3d"))
-	v.openLog(0).Set("retention.ms", "1d")
-	v.ApplyLog()
-	assert.Subset(t, v.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=1d"))
+	v.Page.Store.SetTry("retention.ms", "9d")
+	v.Page.Store.ApplyLog()
+	assert.Subset(t, v.Page.Store.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=3d"))
+	v.openLog(0).Page.Store.Set("retention.ms", "1d")
+	v.Page.Store.ApplyLog()
+	assert.Subset(t, v.Page.Store.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=1d"))
 }
 
 func TestAFixOfAnotherTopicIsAnEditOfTheLog(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
 	b.log(0)
-	b.Set("audit:retention.ms", "90d")
+	b.Page.Store.Set("audit:retention.ms", "90d")
 	b.reload()
 	assert.True(t, b.saysAtRisk())
 	b.apply()
-	assert.Equal(t, "90d", b.Plan.Topics[1].Settings.Get("retention.ms"))
+	assert.Equal(t, "90d", b.Page.Store.Plan.Topics[1].Settings.Get("retention.ms"))
 }
 
 func TestGuardsTheLogOfTheMetadataTopicSharesItsRetention(t *testing.T) {
 	t.Parallel()
 	v := planOf(t, "brokers=3 disk=1TB", "orders topic.produce=6KiB/s retention.ms=30d "+tieredConfigs, core.MetadataTopicName+" topic.produce=1KiB/s retention.ms=60d")
-	v.openLog(1).Set("retention.ms", "7d")
+	v.openLog(1).Page.Store.Set("retention.ms", "7d")
 	assert.True(t, v.openLog(0).risksMetadata())
 }
 
@@ -163,11 +163,11 @@ func TestGuardsTheLogOfARenamedTopicOpensThePlan(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
 	b.log(0)
-	b.Set("segment.ms", "6h")
+	b.Page.Store.Set("segment.ms", "6h")
 	b.travel(-1)
-	b.SetFields("", view.Pair{Key: view.RowField(0, view.NameKey), Value: "sales"})
+	b.Page.Store.SetFields("", view.Pair{Key: view.RowField(0, view.NameKey), Value: "sales"})
 	b.travel(1)
-	assert.True(t, b.ShowsPlan())
+	assert.True(t, b.Page.Store.ShowsPlan())
 	assert.Contains(t, b.text("notices"), "segment.ms=6h")
 }
 
@@ -176,11 +176,11 @@ func TestGuardsALogFollowsAnEarlierLinkOfItsPlan(t *testing.T) {
 	b := tabWithPlan(t, "new")
 	b.log(0)
 	b.toPlan()
-	b.SetFields("", view.Pair{Key: "brokers", Value: "6"})
+	b.Page.Store.SetFields("", view.Pair{Key: "brokers", Value: "6"})
 	b.travel(-2)
-	b.SetFields("", view.Pair{Key: view.RowField(1, "retention.ms"), Value: "90d"})
+	b.Page.Store.SetFields("", view.Pair{Key: view.RowField(1, "retention.ms"), Value: "90d"})
 	b.travel(1)
-	require.NotNil(t, b.Topic)
+	require.NotNil(t, b.Page.Store.Topic)
 	assert.True(t, b.saysAtRisk())
 }
 
@@ -188,7 +188,7 @@ func TestALogOfAnotherPlanSaysSo(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
 	b.log(0)
-	b.OpenPlan(tieredPlan(t, view.MetadataRetention+"=7d"))
+	b.Page.OpenPlan(tieredPlan(t, view.MetadataRetention+"=7d"))
 	require.True(t, b.saysAtRisk())
 	b.travel(-1)
 	assert.False(t, b.saysAtRisk())
@@ -199,7 +199,7 @@ func TestGuardsTheAddressOfALogIgnoresAnotherPlan(t *testing.T) {
 	t.Parallel()
 	v := planOf(t, "brokers=3 disk=1TB "+view.MetadataRetention+"=60d", " topic.produce=6KiB/s retention.ms=30d "+tieredConfigs, "audit topic.produce=6KiB/s retention.ms=90d "+tieredConfigs)
 	require.True(t, v.openLog(0).risksMetadata())
-	assert.True(t, visit(t, v.Address()).risksMetadata())
+	assert.True(t, visit(t, v.Page.Store.Address()).risksMetadata())
 }
 
 func TestReleasedAddressesOfLogsOpenWithTheirValues(t *testing.T) {
@@ -208,23 +208,23 @@ func TestReleasedAddressesOfLogsOpenWithTheirValues(t *testing.T) {
 	for _, place := range []string{"&log=0", "&revision=1b2c3d&log=0"} {
 		b := tabWithPlan(t, "new")
 		b.goTo("v=1&try=retention.ms%3D2d&" + values + place)
-		assert.ElementsMatch(t, link.Decode(values), b.Pairs())
-		assert.Equal(t, link.Decode("retention.ms=2d"), b.Tried())
+		assert.ElementsMatch(t, link.Decode(values), b.Page.Store.Pairs())
+		assert.Equal(t, link.Decode("retention.ms=2d"), b.Page.Store.Tried())
 		assert.Empty(t, b.text("notices"))
 	}
 	b := tabWithPlan(t, "new")
-	assert.Equal(t, "audit", b.goTo(store.KeptAddress(b.PlanID)+"&log=1").Topic.Name)
+	assert.Equal(t, "audit", b.goTo(store.KeptAddress(b.Page.Store.PlanID)+"&log=1").Page.Store.Topic.Name)
 }
 
 func TestADamagedAddressOfALogOpensItsPlan(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
-	plan := b.Plan
+	plan := b.Page.Store.Plan
 	for _, place := range []string{"log=-1", "log=99", "log=x&log.topic=none", "log=0&log.visit=7", "log=0&log.visit=-1", "log=9&log.topic=audit&log.edits=%25",
 		"log=0&log.edits=try/%3D1%26:%3D2%26gone:partitions%3D3%26partitions%3Dmany"} {
-		b.goTo(store.KeptAddress(b.PlanID) + "&" + place)
-		assert.Same(t, plan, b.Plan, place)
-		assert.True(t, b.Topic != nil || strings.Contains(b.text("notices"), "no longer has"), place)
+		b.goTo(store.KeptAddress(b.Page.Store.PlanID) + "&" + place)
+		assert.Same(t, plan, b.Page.Store.Plan, place)
+		assert.True(t, b.Page.Store.Topic != nil || strings.Contains(b.text("notices"), "no longer has"), place)
 	}
 }
 
@@ -232,7 +232,7 @@ func TestTheAddressOfALogHasNothingOfThePlansFiles(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "files")
 	b.log(0)
-	b.Set("audit:retention.ms", "90d")
+	b.Page.Store.Set("audit:retention.ms", "90d")
 	b.settle()
 	assert.NotRegexp(t, "orders|audit", fmt.Sprint(b.entries, b.local, b.session))
 }
@@ -241,17 +241,17 @@ func TestGuardsAReloadedLogHasTheSolvedValue(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, "v=1&view=sizing&for=retention&brokers=3&disk=1TB&topic.produce=5MB/s&partitions=6")
 	b.log(0)
-	solved := b.Text("retention.ms")
+	solved := b.Page.Store.Text("retention.ms")
 	require.NotEmpty(t, solved)
 	b.reload()
-	require.NotNil(t, b.Topic)
-	assert.Equal(t, solved, b.Text("retention.ms"))
+	require.NotNil(t, b.Page.Store.Topic)
+	assert.Equal(t, solved, b.Page.Store.Text("retention.ms"))
 
-	b.Set("retention.ms", "1h")
+	b.Page.Store.Set("retention.ms", "1h")
 	b.reload()
 	b.apply()
-	assert.Equal(t, view.Fit, b.Plan.Question)
-	assert.Equal(t, "1h", b.Plan.Topics[0].Settings.Get("retention.ms"))
+	assert.Equal(t, view.Fit, b.Page.Store.Plan.Question)
+	assert.Equal(t, "1h", b.Page.Store.Plan.Topics[0].Settings.Get("retention.ms"))
 }
 
 // The plan's fullest broker has 1.8 TB, of which orders is 26 GB.
@@ -261,7 +261,7 @@ func TestGuardsOneOfSeveralTopicsIsNotTheFullestBroker(t *testing.T) {
 		v := planOf(t, "brokers=3 disk=1TB "+service, "orders topic.produce=100kB/s retention.ms=3d partitions=3 replication.factor=3",
 			"clicks topic.produce=3MB/s retention.ms=7d partitions=3 replication.factor=3")
 		assert.NotRegexp(t, `fullest broker (peaks at|reaches) [\d.]+ Gi?B`, v.openLog(0).allText(), service)
-		v.Set("disk", "1TB")
+		v.Page.Store.Set("disk", "1TB")
 		v.render()
 		assert.Equal(t, "fails", v.find(func(c control) bool { return c.attribute("id") == "sentence" })[0].attribute("data-verdict"), "%s: %s", service, v.text("sentence"))
 	}
@@ -277,8 +277,8 @@ func TestALogOnAServiceHasThePlansBrokers(t *testing.T) {
 func TestTheSharedLinkHasTheChosenMoment(t *testing.T) {
 	t.Parallel()
 	const topic = "v=1&produce=10KiB/s&retention.ms=3d"
-	assert.Contains(t, visit(t, topic+"&at=4d").SharedLink().Fragment, "&at=4d")
-	assert.NotContains(t, visit(t, topic).SharedLink().Fragment, "&at=")
+	assert.Contains(t, visit(t, topic+"&at=4d").Page.Store.SharedLink().Fragment, "&at=4d")
+	assert.NotContains(t, visit(t, topic).Page.Store.SharedLink().Fragment, "&at=")
 }
 
 func TestGuardsATieredTrialLeadsWithItsLoss(t *testing.T) {

@@ -22,12 +22,12 @@ func TestGuardsAFixOnPartitionIsATrialThatNamesItsCost(t *testing.T) {
 	t.Parallel()
 	for _, address := range []string{rejectedByIBM, crowdedApsara, assumedEdition} {
 		v := visit(t, address)
-		today := v.With(link.Try, "")
+		today := v.Page.Store.With(link.Try, "")
 		require.Greater(t, len(v.fixes()), 1, address)
 		for i := range v.fixes() {
 			label := plain(v.fixes()[i].text())
 			v.use(v.fixes()[i], "")
-			assert.Equal(t, today, v.With(link.Try, ""), label)
+			assert.Equal(t, today, v.Page.Store.With(link.Try, ""), label)
 			assert.Empty(t, v.errors(), label)
 			headline := plain(v.text("sentence"))
 			assert.Regexp(t, "accepts|advises against|deletes records older|needs a new topic", headline, label)
@@ -58,7 +58,7 @@ func TestATriedStorageHasBothColumns(t *testing.T) {
 	v.enter(store.TryPrefix+"storage", "2TB")
 	assert.Equal(t, "fails", v.verdictOf("sentence"))
 	v.enter(link.Service, "aiven")
-	assert.Empty(t, v.Tried())
+	assert.Empty(t, v.Page.Store.Tried())
 }
 
 func TestLocalStorageOffersOnlyItsEdition(t *testing.T) {
@@ -71,9 +71,9 @@ func TestATriedStorageHasAFigure(t *testing.T) {
 	t.Parallel()
 	v := visit(t, rejectedByIBM)
 	v.use(v.fixes()[0], "")
-	r := v.CardRequest(v.SharedLink(), "")
+	r := v.Page.Store.CardRequest(v.Page.Store.SharedLink(), "")
 	r.Options = r.Options.With(view.CardSite, "https://example.org/")
-	assert.Empty(t, v.Use(view.CardPanel, r).Data.Problems)
+	assert.Empty(t, v.Page.Store.Use(view.CardPanel, r).Data.Problems)
 }
 
 func TestNewPartitionsNameTheirBroker(t *testing.T) {

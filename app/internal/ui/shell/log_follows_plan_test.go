@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -17,7 +18,7 @@ func twoTieredTopics(t *testing.T, cluster, auditRetention string) *visitor {
 func (v *visitor) risksMetadata() bool { return v.metadata().Brief.Level == view.Error }
 
 func (v *visitor) goTo(address string) *visitor {
-	v.Open(address)
+	v.Page.Store.Open(address)
 	v.render()
 	return v
 }
@@ -36,14 +37,14 @@ func TestGuardsLogFromTheHistoryHasTheTopicsOfThePlan(t *testing.T) {
 		"no edit":                      {"7d", "60d", view.Pair{Key: "brokers", Value: "3"}, false},
 	} {
 		v := twoTieredTopics(t, "", "20d")
-		v.SetFields("", view.Pair{Key: view.MetadataRetention, Value: c.cluster})
-		plan := v.Address()
+		v.Page.Store.SetFields("", view.Pair{Key: view.MetadataRetention, Value: c.cluster})
+		plan := v.Page.Store.Address()
 		if v.openLog(0); c.typed != "" {
-			v.Set(view.MetadataRetention, c.typed)
+			v.Page.Store.Set(view.MetadataRetention, c.typed)
 		}
 		assert.False(t, v.risksMetadata(), name)
-		log := v.Address()
-		v.goTo(plan).SetFields("", c.edit)
+		log := v.Page.Store.Address()
+		v.goTo(plan).Page.Store.SetFields("", c.edit)
 		assert.Equal(t, c.isAtRisk, v.goTo(log).risksMetadata(), name)
 		assert.Empty(t, visit(t, log).errors(), "%s, in another browser", name)
 	}
@@ -51,15 +52,15 @@ func TestGuardsLogFromTheHistoryHasTheTopicsOfThePlan(t *testing.T) {
 
 func TestGuardsTieringInALogAddsTheOtherTieredTopics(t *testing.T) {
 	t.Parallel()
-	for name, set := range map[string]func(*visitor, string, string){"today": (*visitor).Set, "try": (*visitor).SetTry} {
+	for name, set := range map[string]func(*store.Store, string, string){"today": (*store.Store).Set, "try": (*store.Store).SetTry} {
 		for retention, isAtRisk := range map[string]bool{"90d": true, "20d": false} {
 			v := twoTieredTopics(t, view.MetadataRetention+"=60d", retention).openLog(2)
-			set(v, "remote.storage.enable", "true")
+			set(v.Page.Store, "remote.storage.enable", "true")
 			v.render()
-			assert.Len(t, link.FurtherTopics(v.Options), 2, name)
+			assert.Len(t, link.FurtherTopics(v.Page.Store.Options), 2, name)
 			assert.Equal(t, isAtRisk, v.risksMetadata(), "%s, %s", name, retention)
-			v.Undo()
-			assert.Empty(t, link.FurtherTopics(v.Options), name)
+			v.Page.Store.Undo()
+			assert.Empty(t, link.FurtherTopics(v.Page.Store.Options), name)
 		}
 	}
 }
@@ -68,11 +69,11 @@ func TestGuardsTheMenuOfTopicsKeepsTheMetadataRetention(t *testing.T) {
 	t.Parallel()
 	v := twoTieredTopics(t, view.MetadataRetention+"=100d", "90d").openLog(0)
 	assert.False(t, v.risksMetadata())
-	v.Set(view.MetadataRetention, "7d")
+	v.Page.Store.Set(view.MetadataRetention, "7d")
 	v.openLog(2).openLog(1)
-	assert.Equal(t, "7d", v.Text(view.MetadataRetention))
+	assert.Equal(t, "7d", v.Page.Store.Text(view.MetadataRetention))
 	assert.True(t, v.risksMetadata())
 
-	v.goTo(v.PlanAddress()).openLog(1)
-	assert.Equal(t, "100d", v.Text(view.MetadataRetention), "a log opens with the values of the plan")
+	v.goTo(v.Page.Store.PlanAddress()).openLog(1)
+	assert.Equal(t, "100d", v.Page.Store.Text(view.MetadataRetention), "a log opens with the values of the plan")
 }

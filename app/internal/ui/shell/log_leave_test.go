@@ -20,21 +20,21 @@ func TestEachWayOutOfAnEditedLogAsksOnce(t *testing.T) {
 		leave   func(b *browserTab)
 		arrived func(b *browserTab) bool
 	}{
-		"another topic":   {func(b *browserTab) { b.enter("topic-menu", "audit") }, func(b *browserTab) bool { return b.Topic.Name == "audit" }},
-		"Running cluster": {func(b *browserTab) { b.Follow(b.RunningAddress()) }, (*browserTab).ShowsRunning},
-		"Partition":       {func(b *browserTab) { b.Follow(b.PartitionAddress()) }, func(b *browserTab) bool { return b.ShowsOneTopic() && b.Topic == nil }},
-		"dropped files":   {func(b *browserTab) { b.OpenRunningCluster(tieredFiles()) }, func(b *browserTab) bool { return len(b.Running.Files) == 2 }},
+		"another topic":   {func(b *browserTab) { b.enter("topic-menu", "audit") }, func(b *browserTab) bool { return b.Page.Store.Topic.Name == "audit" }},
+		"Running cluster": {func(b *browserTab) { b.Page.Follow(b.Page.Store.RunningAddress()) }, func(b *browserTab) bool { return b.Page.Store.ShowsRunning() }},
+		"Partition":       {func(b *browserTab) { b.Page.Follow(b.Page.Store.PartitionAddress()) }, func(b *browserTab) bool { return b.Page.Store.ShowsOneTopic() && b.Page.Store.Topic == nil }},
+		"dropped files":   {func(b *browserTab) { b.Page.OpenRunningCluster(tieredFiles()) }, func(b *browserTab) bool { return len(b.Page.Store.Running.Files) == 2 }},
 	} {
 		for choice, want := range map[string]string{"apply": "6h", "discard": ""} {
 			b := tabWithPlan(t, "new")
 			b.log(0)
-			b.Set("segment.ms", "6h")
+			b.Page.Store.Set("segment.ms", "6h")
 			c.leave(b)
 			b.settle()
-			require.Equal(t, "orders", b.Topic.Name, name)
+			require.Equal(t, "orders", b.Page.Store.Topic.Name, name)
 			b.answer(choice)
 			assert.True(t, c.arrived(b) && !b.asks(), "%s, %s", name, choice)
-			assert.Equal(t, want, b.Plan.Topics[0].Settings.Get("segment.ms"), "%s, %s", name, choice)
+			assert.Equal(t, want, b.Page.Store.Plan.Topics[0].Settings.Get("segment.ms"), "%s, %s", name, choice)
 		}
 	}
 }
@@ -44,10 +44,10 @@ func TestGuardsEditsOfTheFirstPlanAreNotReplacedByItsLink(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, store.StartOf(link.SizingView))
 	b.log(0)
-	b.Set("retention.ms", "2d")
+	b.Page.Store.Set("retention.ms", "2d")
 	b.toPlan()
 	b.answer("apply")
-	assert.Equal(t, "2d", b.Plan.Topics[0].Settings.Get("retention.ms"))
+	assert.Equal(t, "2d", b.Page.Store.Plan.Topics[0].Settings.Get("retention.ms"))
 }
 
 func TestGuardsApplyLeavesOutInvalidValues(t *testing.T) {
@@ -57,20 +57,20 @@ func TestGuardsApplyLeavesOutInvalidValues(t *testing.T) {
 	} {
 		b := tabWithPlan(t, "new")
 		b.log(0)
-		b.Set("segment.ms", "6h")
-		want := *tabWithPlan(t, "new").Plan
+		b.Page.Store.Set("segment.ms", "6h")
+		want := *tabWithPlan(t, "new").Page.Store.Plan
 		want.Topics[0].Settings = want.Topics[0].Settings.With("segment.ms", "6h")
 		for _, p := range link.Decode(invalid) {
 			if key, isTried := strings.CutPrefix(p.Key, store.TryPrefix); isTried {
-				b.SetTry(key, p.Value)
+				b.Page.Store.SetTry(key, p.Value)
 			} else {
-				b.Set(p.Key, p.Value)
+				b.Page.Store.Set(p.Key, p.Value)
 			}
 		}
 		b.toPlan()
 		assert.Contains(t, b.text("leave-log"), "Invalid values are not applied", invalid)
 		b.answer("apply")
-		assert.Equal(t, string(view.EncodeDocument(want)), string(view.EncodeDocument(*b.Plan)), invalid)
+		assert.Equal(t, string(view.EncodeDocument(want)), string(view.EncodeDocument(*b.Page.Store.Plan)), invalid)
 	}
 }
 
@@ -79,15 +79,15 @@ func TestGuardsApplyKeepsWhatThePlanHasGotMeanwhile(t *testing.T) {
 	b := tabWithPlan(t, "new")
 	b.log(0)
 	b.toPlan()
-	b.SetFields("", view.Pair{Key: "brokers", Value: "6"})
+	b.Page.Store.SetFields("", view.Pair{Key: "brokers", Value: "6"})
 	b.travel(-1)
-	b.Set("segment.ms", "6h")
+	b.Page.Store.Set("segment.ms", "6h")
 	b.travel(-1)
-	require.Equal(t, "3", b.Text("brokers"), "the earlier link")
+	require.Equal(t, "3", b.Page.Store.Text("brokers"), "the earlier link")
 	b.travel(1)
 	b.apply()
-	assert.Equal(t, "6", b.Text("brokers"))
-	assert.Equal(t, "6h", b.Plan.Topics[0].Settings.Get("segment.ms"))
+	assert.Equal(t, "6", b.Page.Store.Text("brokers"))
+	assert.Equal(t, "6h", b.Page.Store.Plan.Topics[0].Settings.Get("segment.ms"))
 }
 
 func TestGuardsALogShowsThatItsPlanFails(t *testing.T) {
@@ -102,7 +102,7 @@ func TestGuardsALogShowsThatItsPlanFails(t *testing.T) {
 			continue
 		}
 		assert.Contains(t, plain(v.text("plan-verdict")), headline, cluster)
-		assert.Contains(t, v.markupOf("plan-verdict"), v.PlanID, "the way back")
+		assert.Contains(t, v.markupOf("plan-verdict"), v.Page.Store.PlanID, "the way back")
 		assert.NotContains(t, v.markupOf("sentence"), `"ok"`, cluster)
 		report, _, _ := export.Report(v.Page, &view.Result{})
 		assert.Contains(t, plain(report), headline, cluster)
@@ -115,17 +115,17 @@ func TestGuardsTheLogOfAMeasuredTopicStartsFromItsScan(t *testing.T) {
 	scan, err := os.ReadFile("../../../../calc/internal/load/observe/testdata/collected/first-running.txt")
 	require.NoError(t, err)
 	v := visit(t, store.StartOf(view.RunningView))
-	v.OpenRunning([]view.File{{Name: "broker-1.txt", Data: scan}})
-	v.SetWhatIfs("", view.Pair{Key: "orders:retention.ms", Value: "1d"})
-	plan := v.Use(view.ScanPlanPanel, v.RunningRequest()).Data.Document
+	v.Page.Store.OpenRunning([]view.File{{Name: "broker-1.txt", Data: scan}})
+	v.Page.Store.SetWhatIfs("", view.Pair{Key: "orders:retention.ms", Value: "1d"})
+	plan := v.Page.Store.Use(view.ScanPlanPanel, v.Page.Store.RunningRequest()).Data.Document
 	assertMeasured := func(from string) {
 		assert.Regexp(t, `frees about [56]\d(\.\d)? MiB of today's 100 MiB`, plain(v.text("sentence")), from)
 		assert.Contains(t, plain(v.text(view.PartTodayTotal)), "50.0 MiB in 4 segments", from)
 		assert.Equal(t, "now", v.text(view.PartClock), from)
 	}
-	v.goTo(v.ScannedAddress(0))
+	v.goTo(v.Page.Store.ScannedAddress(0))
 	assertMeasured("the scan")
-	v.PlanRunning(plan)
+	v.Page.Store.PlanRunning(plan)
 	v.render()
 	v.openLog(0)
 	assertMeasured("its plan")

@@ -36,10 +36,10 @@ func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
 	v.enter(retention, "30")
 	assert.Equal(t, "30d", v.shows(retention))
 	v.enter(retention, measured)
-	assert.Empty(t, v.Running.Settings)
+	assert.Empty(t, v.Page.Store.Running.Settings)
 
 	v.press("plan-from-cluster")
-	untouched := *v.Plan
+	untouched := *v.Page.Store.Plan
 	assert.Empty(t, v.filled(), "the files' values can only be read")
 	v.fill("topics.0.retention.ms=30")
 	assert.Contains(t, v.text("f-today-topics-0-retention-ms"), untouched.Topics[0].Today.Get("retention.ms"))
@@ -47,7 +47,7 @@ func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
 	v.click("6 × 3 replicas").click("Remove this topic")
 	assert.Equal(t, usage, v.text("f-today-disk-used"), "it is still there today")
 	v.click("Restore")
-	assert.True(t, untouched.Equal(*v.Plan))
+	assert.True(t, untouched.Equal(*v.Page.Store.Plan))
 }
 
 func TestFactorInRunningClusterLeadsToThePlan(t *testing.T) {

@@ -42,7 +42,7 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 		edits = append(edits, edit{control: c, value: value, mayFail: mayFail})
 	}
 	for _, choice := range c.choices() {
-		add(choice, c.name() == "remote.storage.enable" && v.IsCompacted())
+		add(choice, c.name() == "remote.storage.enable" && v.Page.Store.IsCompacted())
 	}
 	if c.Data == "button" {
 		add("", c.label() == "Throughput" && v.hasLoadThatEnds()) // a fix has that value instead
@@ -56,7 +56,7 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 	if f.text != "" {
 		add("", true)
 	} else if key != f.key() {
-		today := v.VolumeField(key)
+		today := v.Page.Store.VolumeField(key)
 		shown = cmp.Or(today.Text, today.Placeholder)
 	}
 	if !quantity.MatchString(shown) {
@@ -116,9 +116,9 @@ func (v *visitor) contradicts(key, value string) bool {
 	case "replication.factor":
 		return number > cmp.Or(other("brokers"), 3)
 	case link.Racks:
-		return number > other("brokers") || number < 2 && v.Text(link.Survive) == "rack"
+		return number > other("brokers") || number < 2 && v.Page.Store.Text(link.Survive) == "rack"
 	case "brokers":
-		folded := leadingNumber(v.Plan.Topics[0].Settings.Get("replication.factor"))
+		folded := leadingNumber(v.Page.Store.Plan.Topics[0].Settings.Get("replication.factor"))
 		return number < max(folded, other("replication.factor"), other(link.Racks))
 	case "local.retention.ms":
 		return number > other("retention.ms")
@@ -127,12 +127,14 @@ func (v *visitor) contradicts(key, value string) bool {
 	case "c-if.1.4": // the replication factor of a scheduled topic
 		return number > other("brokers")
 	case "horizon": // it may end before a scheduled change
-		return v.Text(link.ClusterSteps) != ""
+		return v.Page.Store.Text(link.ClusterSteps) != ""
 	}
 	return false
 }
 
-func (v *visitor) hasLoadThatEnds() bool { return v.Plan.Cluster.Get(view.DurationKey) != "" }
+func (v *visitor) hasLoadThatEnds() bool {
+	return v.Page.Store.Plan.Cluster.Get(view.DurationKey) != ""
+}
 
 func leadingNumber(text string) (number float64) {
 	if match := quantity.FindStringSubmatch(text); match != nil {

@@ -20,10 +20,10 @@ func TestTodaysThroughputIsOptional(t *testing.T) {
 
 	v.enter(rate, "1MB/s")
 	assert.Regexp(t, `level off at 61.%`, v.text("sentence"))
-	assert.Equal(t, "1MB/s", visit(t, v.Link()).shows(rate))
+	assert.Equal(t, "1MB/s", visit(t, v.Page.Store.Link()).shows(rate))
 	assert.Equal(t, "1MB/s", v.fill(growthToday+"=").shows(rate))
 
-	v.SetOpen(ui.OtherSettingsID, true)
+	v.Page.SetOpen(ui.OtherSettingsID, true)
 	v.enter(rate, "fast")
 	assert.Len(t, v.find(func(c control) bool { return c.name() == rate }), 1)
 	assert.Len(t, v.errors(), 1)

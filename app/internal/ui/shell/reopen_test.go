@@ -40,8 +40,8 @@ func (m memory) Set(key, text string) bool { m[key] = text; return true }
 func browse(t *testing.T, local memory, fragment string) *visitor {
 	v := &visitor{t: t}
 	v.Shell = New(store.New(v), func(func()) {}, "#"+fragment, false)
-	v.UseStorage(local, memory{})
-	v.Open(fragment)
+	v.Page.Store.UseStorage(local, memory{})
+	v.Page.Store.Open(fragment)
 	return v
 }
 
@@ -71,7 +71,7 @@ var linkInReport = regexp.MustCompile(`#(v=1[^\s>]*)\)`)
 // handOver opens Share and Export.
 func (v *visitor) handOver() (h handedOver) {
 	v.handle(ui.Event{Act: share.ActOpen, DOM: app.Event{Value: app.Null()}})
-	v.SetOpen("export-menu", true)
+	v.Page.SetOpen("export-menu", true)
 	page, err := html.Parse(strings.NewReader(app.HTMLString(v.Render())))
 	require.NoError(v.t, err)
 	for n := range page.Descendants() {
@@ -94,44 +94,44 @@ func (v *visitor) checkWaysOut(local memory) string {
 	t, shown := v.t, verdictOf(v.answer())
 	reopens := func(way string, opened *visitor) {
 		t.Helper()
-		if assert.Empty(t, opened.LinkProblems, "%s of %s", way, v.Link()) && !opened.Plan.Equal(*v.Plan) {
-			assert.Equal(t, shown, verdictOf(opened.answer()), "%s of %s", way, v.Link())
+		if assert.Empty(t, opened.Page.Store.LinkProblems, "%s of %s", way, v.Page.Store.Link()) && !opened.Page.Store.Plan.Equal(*v.Page.Store.Plan) {
+			assert.Equal(t, shown, verdictOf(opened.answer()), "%s of %s", way, v.Page.Store.Link())
 		}
 	}
 	h := v.handOver()
-	if assert.NotEmpty(t, h.link, "Share has no link for %s", v.Link()) {
+	if assert.NotEmpty(t, h.link, "Share has no link for %s", v.Page.Store.Link()) {
 		reopens("Share's link", browse(t, memory{}, h.link))
 	}
-	if found := linkInReport.FindStringSubmatch(h.report); assert.NotNil(t, found, "the report has no link for %s", v.Link()) {
+	if found := linkInReport.FindStringSubmatch(h.report); assert.NotNil(t, found, "the report has no link for %s", v.Page.Store.Link()) {
 		reopens("the report's link", browse(t, memory{}, found[1]))
 	}
-	if v.Text(link.Service) != view.AllServices && assert.Empty(t, h.card.Problems, "the card of %s", v.Link()) {
+	if v.Page.Store.Text(link.Service) != view.AllServices && assert.Empty(t, h.card.Problems, "the card of %s", v.Page.Store.Link()) {
 		reopens("the card's link", browse(t, memory{}, h.card.Link))
-		assert.Contains(t, strings.Join(strings.Fields(h.card.Text), " "), strings.Join(strings.Fields(shown[0].(string)), " "), "the card of %s", v.Link())
+		assert.Contains(t, strings.Join(strings.Fields(h.card.Text), " "), strings.Join(strings.Fields(shown[0].(string)), " "), "the card of %s", v.Page.Store.Link())
 	}
-	v.SavePlan(func(file string) {
+	v.Page.Store.SavePlan(func(file string) {
 		saved, err := view.DecodeDocument("plan.json", []byte(file))
-		require.NoError(t, err, v.Link())
+		require.NoError(t, err, v.Page.Store.Link())
 		opened := browse(t, memory{}, newPlan)
-		opened.OpenPlan(saved)
+		opened.Page.OpenPlan(saved)
 		reopens("the saved file", opened)
 	})
-	if v.Keep(); len(local) > 0 { // the plan of a link is kept once it is edited
-		reopens("the kept plan", browse(t, local, store.KeptAddress(v.PlanID)))
+	if v.Page.Store.Keep(); len(local) > 0 { // the plan of a link is kept once it is edited
+		reopens("the kept plan", browse(t, local, store.KeptAddress(v.Page.Store.PlanID)))
 	}
 	return h.link
 }
 
 // checkLog is [visitor.checkWaysOut] for the log of a row, whose answer follows from its state.
 func (v *visitor) checkLog(row int) string {
-	v.Solved = v.answer().Solved
-	v.OpenLog(row)
-	v.SetTry("segment.ms", "6h")
-	v.Set(link.Record, "1h")
-	v.Cursor = 1 << 27
-	fragment := v.SharedLink().Fragment
-	assert.Equal(v.t, v.Link(), fragment)
-	assert.Equal(v.t, v.Link(), browse(v.t, memory{}, fragment).Link())
+	v.Page.Store.Solved = v.answer().Solved
+	v.Page.Store.OpenLog(row)
+	v.Page.Store.SetTry("segment.ms", "6h")
+	v.Page.Store.Set(link.Record, "1h")
+	v.Page.Store.Cursor = 1 << 27
+	fragment := v.Page.Store.SharedLink().Fragment
+	assert.Equal(v.t, v.Page.Store.Link(), fragment)
+	assert.Equal(v.t, v.Page.Store.Link(), browse(v.t, memory{}, fragment).Page.Store.Link())
 	return fragment
 }
 
@@ -160,7 +160,7 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 				local := memory{}
 				p := &planner{browse(t, local, store.EmptyChangeLink()), r}
 				planShapes[n%len(planShapes)](p)
-				require.NotNil(t, p.answer(), p.Link())
+				require.NotNil(t, p.answer(), p.Page.Store.Link())
 				keys := slices.DeleteFunc(shuffled(r, undrawn), func(key string) bool { return !hasField(key) || n < len(planShapes) && isServiceOption(key) })
 				keys = keys[:min(len(keys), keysPerPlan)]
 				if n >= len(planShapes) { // the first plan of each shape keeps its question
@@ -170,9 +170,9 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 					p.attempt(func() { p.runOnServiceWith(keys[i]) })
 				}
 				p.enterKeys(keys)
-				drawn := keysIn(p.Plan, p.checkWaysOut(local))
-				if rows := len(view.TopicsOf(p.Plan)); rows > 0 {
-					drawn = append(drawn, keysIn(p.Plan, p.checkLog(rows-1))...)
+				drawn := keysIn(p.Page.Store.Plan, p.checkWaysOut(local))
+				if rows := len(view.TopicsOf(p.Page.Store.Plan)); rows > 0 {
+					drawn = append(drawn, keysIn(p.Page.Store.Plan, p.checkLog(rows-1))...)
 				}
 				undrawn = slices.DeleteFunc(undrawn, func(key string) bool { return slices.Contains(drawn, key) })
 				t.Logf("%d keys are left after plan %d, such as %v", len(undrawn), n, undrawn[:min(len(undrawn), 5)])
@@ -193,7 +193,7 @@ func TestAUsageLimitAloneIsNoChangeOnThePageOrOnItsCard(t *testing.T) {
 		local := memory{}
 		p := &planner{visitor: browse(t, local, store.EmptyChangeLink())}
 		planShapes[len(planShapes)-1](p)
-		p.PlanChange()
+		p.Page.Store.PlanChange()
 		p.typeAll(0, typed)
 		assert.Contains(t, p.answer().Headline.String(), "The data fits", typed)
 		p.checkWaysOut(local)

@@ -30,7 +30,7 @@ func (v *visitor) chosen(name string) string {
 }
 
 func (v *visitor) unfoldSettings() {
-	v.SetOpen(ui.OtherSettingsID, true)
+	v.Page.SetOpen(ui.OtherSettingsID, true)
 	v.render()
 }
 
@@ -41,7 +41,7 @@ func TestPartitionHasAFieldForEachOptionOfItsService(t *testing.T) {
 			v := visit(t, "v=1&produce=1KiB/s&service="+service.ID+"&plan="+plan.ID)
 			v.unfoldSettings()
 			assert.Equal(t, len(service.Plans) > 1, v.has(link.Plan), service.ID)
-			for _, option := range view.ServiceOf(v.Options).Options {
+			for _, option := range view.ServiceOf(v.Page.Store.Options).Options {
 				assert.True(t, v.has(option.Key), "%s on %s %s", option.Key, service.ID, plan.ID)
 			}
 		}
@@ -102,10 +102,10 @@ func TestNoOptionOfOneServiceActsOnAnother(t *testing.T) {
 		for _, other := range visit(t, fragment).field(link.Service).choices() {
 			v := visit(t, fragment)
 			options := func() view.Pairs {
-				return slices.SortedFunc(slices.Values(v.Scenario().Options.Only(link.InstanceKeys...).With("disk", v.Text("disk"))),
+				return slices.SortedFunc(slices.Values(v.Page.Store.Scenario().Options.Only(link.InstanceKeys...).With("disk", v.Page.Store.Text("disk"))),
 					func(a, b view.Pair) int { return slices.Compare([]byte(a.Key), []byte(b.Key)) })
 			}
-			service, before := v.Text(link.Service), options()
+			service, before := v.Page.Store.Text(link.Service), options()
 			if v.enter(link.Service, other); other != view.AllServices {
 				assert.Empty(t, options().Without(link.Service, "disk"), "%s on %s", fragment, other)
 			}
@@ -126,7 +126,7 @@ func TestSwitchingBackRestoresBothColumnsOfAChange(t *testing.T) {
 		headline := v.text("sentence")
 		v.enter(link.Service, "aiven")
 		v.enter(link.Service, ui.EmptyChoice)
-		assert.NotContains(t, v.Link(), "disk.max")
+		assert.NotContains(t, v.Page.Store.Link(), "disk.max")
 		v.enter(link.Service, "amazon-msk")
 		assert.Equal(t, []string{today, "8TB"}, []string{v.shows("today:disk.max"), v.shows("disk.max")})
 		assert.Equal(t, headline, v.text("sentence"))
@@ -158,7 +158,7 @@ func TestAnEmptiedRowKeepsItsPlace(t *testing.T) {
 		before := names(v)
 		v.enter(name, "")
 		assert.Equal(t, before, names(v), name)
-		v.open("#" + v.Link())
+		v.open("#" + v.Page.Store.Link())
 		v.render()
 		assert.False(t, v.has(name), "%s after the next visit", name)
 	}

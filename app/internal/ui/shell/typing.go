@@ -42,16 +42,16 @@ func (sh *Shell) valueOf(f textField, text string) string {
 	}
 	shown := []string{f.text, f.unitOf, f.placeholder}
 	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
-		today := sh.VolumeField(key)
+		today := sh.Page.Store.VolumeField(key)
 		shown = append(shown, today.Text, today.Placeholder)
 	}
 	if f.key() == view.MaxDiskKey {
-		shown = append(shown, sh.Text("disk"))
+		shown = append(shown, sh.Page.Store.Text("disk"))
 	}
 	if f.key() == view.UsedKey {
-		return sh.TypedUsage(f.id, text, f.disk, shown...)
+		return sh.Page.Store.TypedUsage(f.id, text, f.disk, shown...)
 	}
-	return sh.Typed(f.id, f.key(), text, shown...)
+	return sh.Page.Store.Typed(f.id, f.key(), text, shown...)
 }
 
 // completed returns the value of the field of an event, and shows beside it how a plain number is read.
@@ -74,7 +74,7 @@ func (sh *Shell) onLeave(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	sh.EndTyping()
+	sh.Page.Store.EndTyping()
 	f := textFieldOf(func(name string) string { return browser.Attribute(element, name) })
 	if browser.Text(element.Get("value")) == f.text {
 		ctx.PreventUpdate()

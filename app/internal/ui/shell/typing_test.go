@@ -56,7 +56,7 @@ func TestNoKeyOfAValidValueShowsAProblem(t *testing.T) {
 		assert.False(t, v.isHeld, c.field)
 		v.render()
 		assert.Empty(t, v.errors(), c.field)
-		assert.True(t, v.ShowsRunning() || len(v.controls()) == fields, "%s has opened a fold", c.field) // a what-if adds its own fields
+		assert.True(t, v.Page.Store.ShowsRunning() || len(v.controls()) == fields, "%s has opened a fold", c.field) // a what-if adds its own fields
 
 		v.key(field, c.text+"?")
 		v.render()

@@ -33,7 +33,7 @@ func TestSolveForKeepsThePlacement(t *testing.T) {
 		}
 	}
 	assert.Len(t, seen, 2, "each placement has led")
-	assert.Empty(t, visit(t, "view=sizing").click("Retention").Text(view.PlacementKey), "there was no choice")
+	assert.Empty(t, visit(t, "view=sizing").click("Retention").Page.Store.Text(view.PlacementKey), "there was no choice")
 }
 
 func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
@@ -46,7 +46,7 @@ func TestPlanOfAScanKeepsItsForecast(t *testing.T) {
 	v.click(view.PlanLink)
 	assert.Contains(t, v.text("sentence"), dates)
 	assert.Contains(t, v.text("picture"), "Full in 3 to 6 d")
-	assert.Equal(t, "30d", v.Text("horizon"))
+	assert.Equal(t, "30d", v.Page.Store.Text("horizon"))
 	assert.Contains(t, v.text("fixes"), "Disks of "+size)
 	v.click("Disks of")
 	assert.NotContains(t, v.text("sentence"), dates)

@@ -37,13 +37,13 @@ func visit(t *testing.T, fragment string) *visitor {
 func (v *visitor) Send(r view.Request) {
 	response := v.engine.Handle(r, func(int) bool { return true })
 	if response.Error != "" {
-		require.Fail(v.t, response.Error, "%s of %s", r.Panel, v.Link())
+		require.Fail(v.t, response.Error, "%s of %s", r.Panel, v.Page.Store.Link())
 	}
 	if v.responses == nil {
 		v.responses = map[string]view.Response{}
 	}
 	v.responses[r.Panel] = response
-	v.Receive(r, response)
+	v.Page.Store.Receive(r, response)
 }
 
 func (v *visitor) Cancel(view.Request) {}
@@ -149,7 +149,7 @@ func (v *visitor) use(c control, value string) {
 		e.Value = ""
 	}
 	v.handle(e)
-	v.EndTyping()
+	v.Page.Store.EndTyping()
 	v.render()
 }
 

@@ -38,7 +38,7 @@ func Render(p *ui.Page) ui.Node {
 		{Key: view.StartGrowth, Value: store.GrowthExample.Link()},
 		{Key: view.StartPartition, Value: store.StartOf(link.PartitionView)},
 	}
-	figures := cmp.Or(p.Use(view.StartPanel, view.Request{Options: examples}).Data, &view.Start{})
+	figures := cmp.Or(p.Store.Use(view.StartPanel, view.Request{Options: examples}).Data, &view.Start{})
 	return ui.El("main.start#answer", ui.Attrs{"tabindex", "-1"},
 		ui.El("div", ui.El("h1", view.Sprintf("See how %s fills your disks", view.Strong("Apache Kafka"))),
 			ui.El("p.claim", "A disk usage calculator that simulates every segment.")),
@@ -55,7 +55,7 @@ func Render(p *ui.Page) ui.Node {
 			linkTo(link.ClusterView, store.CountedDirsExample.Link(), "Adding a disk to log.dirs"),
 			linkTo(link.TieredView, store.MetadataAtRiskExample.Link(), "Tiered storage (KAFKA-15682)"),
 			ui.Button(".bare#paste-open", view.Action{Label: "Paste or drop files", Act: ui.ActPaste}, "aria-haspopup", "dialog")),
-		ui.El("div.notices#notices", ui.Each(p.Status(), ui.Notice)),
+		ui.El("div.notices#notices", ui.Each(p.Store.Status(), ui.Notice)),
 		p.RecentList())
 }
 

@@ -19,20 +19,20 @@ type View struct {
 }
 
 func answerRequest(p *ui.Page) view.Request {
-	r := p.Request()
-	_, selected := p.Outages()
+	r := p.Store.Request()
+	_, selected := p.Store.Outages()
 	r.Index = int64(selected)
 	return r
 }
 
 // Metadata returns the check of the metadata topic.
 func Metadata(p *ui.Page) store.Result[view.Metadata] {
-	return p.Use(view.MetadataPanel, p.Request(link.MoreTopics, link.TieredTopics))
+	return p.Store.Use(view.MetadataPanel, p.Store.Request(link.MoreTopics, link.TieredTopics))
 }
 
 // Render draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) Render(p *ui.Page) ui.Layout {
-	answer := p.Use(view.TieredPanel, answerRequest(p))
+	answer := p.Store.Use(view.TieredPanel, answerRequest(p))
 	if answer.Data == nil {
 		return ui.Layout{Top: []any{p.Result(nil, true), ui.El("div.to-come")}, Form: p.TrialForm()}
 	}
@@ -56,13 +56,13 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 // YieldsToMetadata reports whether the brief of a topic has no failure of its own, beside that of the metadata check.
 func YieldsToMetadata(p *ui.Page, b *view.Brief) bool {
 	fillsDisk := slices.ContainsFunc(b.Bars, func(g view.Gauge) bool { return g.Level == view.Error })
-	return b.Level != view.Error || !fillsDisk && p.Text(link.Service) == ""
+	return b.Level != view.Error || !fillsDisk && p.Store.Text(link.Service) == ""
 }
 
 // outageEffect says what the selected outage does, or returns nil if there is none.
 func outageEffect(p *ui.Page, answer *view.Tiered) view.Words {
 	if answer.Outage != nil && answer.HasDisk {
-		if disk := p.Use(view.OutageDiskPanel, answerRequest(p)); !disk.Stale {
+		if disk := p.Store.Use(view.OutageDiskPanel, answerRequest(p)); !disk.Stale {
 			return slices.Concat(answer.Outage, *disk.Data)
 		}
 	}
@@ -73,7 +73,7 @@ func outageEffect(p *ui.Page, answer *view.Tiered) view.Words {
 func Detail(p *ui.Page) []any {
 	var outage view.Words
 	var disabled any
-	if answer := p.Use(view.TieredPanel, answerRequest(p)).Data; answer != nil {
+	if answer := p.Store.Use(view.TieredPanel, answerRequest(p)).Data; answer != nil {
 		outage = outageEffect(p, answer)
 		if answer.Disabled != nil {
 			disabled = ui.El("div#not-tiered", ui.Notice(*answer.Disabled))
@@ -87,7 +87,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 	if name == link.PartMetadata {
 		return metadataSection(p, true)
 	}
-	answer := p.Use(view.TieredPanel, answerRequest(p)).Data
+	answer := p.Store.Use(view.TieredPanel, answerRequest(p)).Data
 	if answer == nil {
 		return ui.Working()
 	}
@@ -96,20 +96,20 @@ func (v *View) Part(p *ui.Page, name string) any {
 			ui.El("div.row", ui.Buttons(".solid", n.Actions[:min(len(n.Actions), 1)]), ui.Buttons("", n.Actions[min(len(n.Actions), 1):])))
 	}
 
-	chart, cursor := p.RangeRequest(), p.CursorRequest()
-	chart.Range, cursor.Range = p.Range, p.Range // it has its own controls, also in an embed
+	chart, cursor := p.Store.RangeRequest(), p.Store.CursorRequest()
+	chart.Range, cursor.Range = p.Store.Range, p.Store.Range // it has its own controls, also in an embed
 	if check := Metadata(p); !check.Stale {
 		chart.Orphans, cursor.Orphans = check.Data.Orphans, check.Data.Orphans
 	}
 	if p.Shows("lane-table") {
 		chart.Index = 1
 	}
-	lanes := p.Use(view.LanesPanel, chart)
-	data := ui.TimelineData{Title: ui.ExampleTitle("Local and remote usage", answer.Example), Stale: lanes.Stale, Cursor: p.Use(view.LanesCursorPanel, cursor).Data}
+	lanes := p.Store.Use(view.LanesPanel, chart)
+	data := ui.TimelineData{Title: ui.ExampleTitle("Local and remote usage", answer.Example), Stale: lanes.Stale, Cursor: p.Store.Use(view.LanesCursorPanel, cursor).Data}
 	if lanes.Data == nil {
 		return p.Timeline.Render(data)
 	}
-	p.Drawn, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
+	p.Store.Drawn, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
 	data.Controls, data.Overlay = v.outages.fields(p), v.outages.handles(p, lanes.Data)
 	return ui.El("div.stack.tight#lanes", p.Timeline.Render(data),
 		p.Disclosure("lane-table", "Chart as a table", func() any { return ui.Table(&lanes.Data.Table) }))
@@ -143,7 +143,7 @@ func metadataSection(p *ui.Page, withBrief bool) ui.Node {
 
 func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 	field := func(key string) ui.Node {
-		f := p.Field(key)
+		f := p.Store.Field(key)
 		f.ID = "m-" + strings.TrimPrefix(f.ID, "f-") // the form has a field for the same key
 		return ui.Field(f)
 	}
@@ -158,7 +158,7 @@ func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 			ui.El("div.sub", ui.Events(m.Steps), ui.El("div.card", field(view.MetadataRetention), field("remote.outage.tolerated"))),
 			ui.El("div.sub", ui.El("h3", "If all brokers restart"), ui.El("p.small#restart", m.Restart),
 				ui.When(m.Curve.Height > 0, ui.El("figure", ui.Chart(m.Curve), ui.El("div.scrub", ui.El("span"),
-					ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
+					ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Store.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
 				field("restart.all"), field("remote.price"))),
 		ui.El("ul.finds", ui.Each(m.Findings[:min(len(m.Findings), 30)], ui.Finding)),
 		ui.El("div#least", tables))
@@ -168,7 +168,7 @@ func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 	if e.Act == ui.ActInput && e.Key == restartSlider {
 		at, _ := strconv.ParseInt(e.Value, 10, 64)
-		p.Set("restart.all", view.Millis(at).Text())
+		p.Store.Set("restart.all", view.Millis(at).Text())
 		return true
 	}
 	return v.outages.handle(p, e)

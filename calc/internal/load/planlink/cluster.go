@@ -13,7 +13,7 @@ import (
 
 // Cluster is the cluster of a link's Cluster view.
 type Cluster struct {
-	*scenario.Scenario
+	Scenario    *scenario.Scenario
 	Description *cluster.Description // without the files; incomplete if there are problems
 	Problems    []scenario.FormProblem
 	Warnings    []string
@@ -31,16 +31,16 @@ func LoadCluster(state link.State, in scenario.Input, hasFiles bool) *Cluster {
 	c := &Cluster{Decimal: units == format.Decimal}
 	if hasFiles {
 		c.Scenario = scenario.Load(in.WithLinkDefaults(state))
-		c.Description = c.Defaults.Description
-		c.Problems = c.Defaults.Problems
-		c.Warnings = c.Defaults.Warnings
+		c.Description = c.Scenario.Input.Defaults.Description
+		c.Problems = c.Scenario.Input.Defaults.Problems
+		c.Warnings = c.Scenario.Input.Defaults.Warnings
 		return c
 	}
 
 	d := withDefaultsOfView(Read(state))
 	in.FieldOfLink = fieldsOf(state, d)
 	c.Scenario = scenario.Load(in.WithDocument(d))
-	described, err := c.Cluster()
+	described, err := c.Scenario.Cluster()
 	if err == nil {
 		described.ShareStorage()
 	}
@@ -48,7 +48,7 @@ func LoadCluster(state link.State, in scenario.Input, hasFiles bool) *Cluster {
 	c.Warnings = described.Warnings
 	c.Assumed = described.Assumed
 	for _, p := range cluster.ProblemsOf(err) {
-		c.Problems = append(c.Problems, scenario.FormProblem{Field: c.FieldOf(p), Text: p.Says(), Cause: p})
+		c.Problems = append(c.Problems, scenario.FormProblem{Field: c.Scenario.FieldOf(p), Text: p.Says(), Cause: p})
 	}
 	return c
 }

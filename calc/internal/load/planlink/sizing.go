@@ -12,7 +12,7 @@ import (
 
 // Sizing is the question of a link's Sizing view.
 type Sizing struct {
-	scenario.Input // the plan
+	Input scenario.Input // the plan
 	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
 	Example bool
 }
@@ -23,15 +23,15 @@ func ReadSizing(settings, options link.Pairs) Sizing {
 	state := link.State{Settings: link.Input(settings), Options: options.With(link.View, link.SizingView)}
 	d := Read(state)
 	q := Sizing{Input: scenario.Input{}.WithDocument(d)}
-	q.FieldOfLink = fieldsOf(state, d)
+	q.Input.FieldOfLink = fieldsOf(state, d)
 
 	main, _ := core.NewScenario(state.Settings)
 	_, isLimited := limit.OfReplica(main.Log())
 	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
 		(d.Question == "disk" || d.Question == "brokers")
 	if q.Example {
-		q.Settings = append(q.Settings, core.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
-		q.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
+		q.Input.Settings = append(q.Input.Settings, core.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
+		q.Input.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
 	}
 	return q
 }

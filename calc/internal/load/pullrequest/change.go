@@ -83,15 +83,15 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	after.removeSettings(before)
 	c.Departures = slices.Concat(c.Departures, kept, after.untieredBrokers(before))
 	after.resizeVolumes(before)
-	measured := *after.Inventory
+	measured := *after.scenario.Input.Inventory
 	c.repartitioned = after.repartition(before)
-	c.measured = withCountsOf(before.Inventory, measured, c.repartitioned)
+	c.measured = withCountsOf(before.scenario.Input.Inventory, measured, c.repartitioned)
 	before.dropSettingsOfMissingTopics(after)
 	after.dropSettingsOfMissingTopics(before)
 
 	var oldErr, newErr error
-	c.Before, oldErr = before.Cluster()
-	c.After, newErr = after.Cluster()
+	c.Before, oldErr = before.scenario.Cluster()
+	c.After, newErr = after.scenario.Cluster()
 	defined := definitionsOf(before, after)
 	hidden := cmp.Or(kustomizeChanges(before, after), hiddenChanges(defined))
 	if hidden == nil { // otherwise they describe a merge that must not be used
@@ -100,13 +100,13 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	if err := distinctProblems(errors.Join(newErr, oldErr, hidden)); err != nil {
 		return c, err
 	}
-	c.Before.Topics = before.existing(c.Before, after)
-	c.After.Topics = after.existing(c.After, before)
-	c.brokersMerged = c.After.Brokers
+	c.Before.Description.Topics = before.existing(c.Before, after)
+	c.After.Description.Topics = after.existing(c.After, before)
+	c.brokersMerged = c.After.Description.Brokers
 	c.resizeRunning()
 	c.brokersBefore, c.brokersAfter = cluster.BrokersOf(c.Before.Description), cluster.BrokersOf(c.After.Description)
 	cluster.Align(c.Before.Description, c.After.Description)
-	if len(c.Before.Topics)+len(c.After.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
+	if len(c.Before.Description.Topics)+len(c.After.Description.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
 		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
 	c.Departures = append(c.Departures, c.refusals()...)
@@ -118,7 +118,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	}
 	overridden, disagreement := overrides(defined, common, stays)
 	c.HidesCut = slices.ContainsFunc(defined, func(d definition) bool { return d.isEdited(stays) && d.mayCut() && d.overridingKey(common) != "" })
-	lost := lostStorage(before.Inventory, after.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
+	lost := lostStorage(before.scenario.Input.Inventory, after.scenario.Input.Inventory, paired.old, cluster.BrokersOf(c.After.Description).Balanced)
 	unread := unaccounted(resources)
 	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))
 	// A gap that names a field says more than one about its file.
@@ -127,10 +127,10 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	})
 	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed, reducedAutoscaling(c.Before, c.After))
 	if planned == nil {
-		c.Gaps = append(c.Gaps, serviceChanges(before.Inventory, after.Inventory)...)
+		c.Gaps = append(c.Gaps, serviceChanges(before.scenario.Input.Inventory, after.scenario.Input.Inventory)...)
 	}
 	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
-	for _, g := range before.StartingSizeGaps() {
+	for _, g := range before.scenario.Input.StartingSizeGaps() {
 		g.If = "" // that would ask for the size before --with
 		c.Standing = append(c.Standing, g)
 	}
@@ -158,11 +158,13 @@ func distinctProblems(err error) error {
 	return errors.Join(problems...)
 }
 
-func (s *side) hasBrokers() bool { return s.Inventory.HasBroker || len(s.Inventory.Pools) > 0 }
+func (s *side) hasBrokers() bool {
+	return s.scenario.Input.Inventory.HasBroker || len(s.scenario.Input.Inventory.Pools) > 0
+}
 
 // side is the scenario with one version of the files.
 type side struct {
-	*scenario.Scenario
+	scenario *scenario.Scenario
 	isAfter  bool
 	own      map[string]bool       // the names of its own files
 	running  map[string]bool       // the names of the common files that show the running cluster
@@ -185,11 +187,11 @@ func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenari
 
 func newSide(s *scenario.Scenario, files []cluster.File) *side {
 	s.EditInPlace()
-	side := &side{Scenario: s, own: map[string]bool{}, running: map[string]bool{}}
+	side := &side{scenario: s, own: map[string]bool{}, running: map[string]bool{}}
 	for _, f := range files {
 		side.own[f.Name] = true
 	}
-	for _, f := range side.Inventory.Files {
+	for _, f := range side.scenario.Input.Inventory.Files {
 		if !side.own[f.Name] && showsRunningCluster(f.Format) {
 			side.running[f.Name] = true
 		} else {
@@ -202,7 +204,7 @@ func newSide(s *scenario.Scenario, files []cluster.File) *side {
 
 // keepZones gives a cluster on Amazon MSK the zones that it has today, if the reader has derived them from the new number of brokers.
 func (s *side) keepZones(before *side) {
-	inv, old := s.Inventory, before.Inventory
+	inv, old := s.scenario.Input.Inventory, before.scenario.Input.Inventory
 	isAssumed := slices.ContainsFunc(inv.Unknown, func(u inventory.Unknown) bool { return u.Key == "racks" })
 	if isAssumed && inv.Service == "amazon-msk" && old.Service == inv.Service && old.Racks != nil {
 		inv.Racks = old.Racks
@@ -211,7 +213,7 @@ func (s *side) keepZones(before *side) {
 
 // removeSettings removes the settings that the running cluster has because the old files declared them.
 func (s *side) removeSettings(before *side) {
-	inv := s.Inventory
+	inv := s.scenario.Input.Inventory
 	removedFromBroker := func(key string) bool { return before.declared.Broker[key] && !s.declared.Broker[key] }
 	inv.Broker = without(inv.Broker, func(b inventory.Setting) bool { return s.running[b.File] && removedFromBroker(b.Key) })
 	for i := range inv.Topics {
@@ -239,7 +241,7 @@ func (s *side) changesDefault(before *side, v inventory.Setting) bool {
 // repartition removes the replicas of the topics whose partition count changes from that of the running cluster. A
 // merge would restore the partitions that they lose, and report those that they gain as not measured. It returns those topics.
 func (s *side) repartition(before *side) map[string]bool {
-	inv := s.Inventory
+	inv := s.scenario.Input.Inventory
 	inv.Topics = slices.Clone(inv.Topics)
 	running := listedCountsOf(inv.Sizes)
 	changed := map[string]bool{}
@@ -279,11 +281,11 @@ func (s *side) repartition(before *side) map[string]bool {
 
 // dropSettingsOfMissingTopics removes the user's settings for topics that only the other side has.
 func (s *side) dropSettingsOfMissingTopics(other *side) {
-	if !slices.ContainsFunc(s.Settings, isForOneTopic) {
+	if !slices.ContainsFunc(s.scenario.Input.Settings, isForOneTopic) {
 		return
 	}
-	own, others := s.TopicNames(), other.TopicNames()
-	s.Settings = without(s.Settings, func(p core.Pair) bool {
+	own, others := s.scenario.TopicNames(), other.scenario.TopicNames()
+	s.scenario.Input.Settings = without(s.scenario.Input.Settings, func(p core.Pair) bool {
 		name := names.TopicOf(p.Key)
 		return isForOneTopic(p) && !own[name] && others[name]
 	})
@@ -295,16 +297,16 @@ func isForOneTopic(p core.Pair) bool { return names.HasTopic(p.Key) }
 // the change adds or deletes.
 func (s *side) existing(c *scenario.Cluster, other *side) []cluster.Topic {
 	running := map[string]bool{}
-	for _, t := range s.Inventory.Topics {
+	for _, t := range s.scenario.Input.Inventory.Topics {
 		running[t.Name] = t.Live
 	}
-	definedBySettings := len(s.Inventory.Topics)+len(s.Inventory.Rates)+len(s.Inventory.Sizes) == 0
-	return without(c.Topics, func(t cluster.Topic) bool {
+	definedBySettings := len(s.scenario.Input.Inventory.Topics)+len(s.scenario.Input.Inventory.Rates)+len(s.scenario.Input.Inventory.Sizes) == 0
+	return without(c.Description.Topics, func(t cluster.Topic) bool {
 		switch {
 		case cluster.IsDiskUsage(&t):
 			return false
 		case definedBySettings && t.Place.File == "":
-			return len(other.Inventory.Topics) > 0
+			return len(other.scenario.Input.Inventory.Topics) > 0
 		case s.declared.Topics[t.Name] != nil || other.declared.Topics[t.Name] == nil || s.own[t.Place.File]:
 			return false
 		}

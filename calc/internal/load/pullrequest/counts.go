@@ -14,8 +14,10 @@ import (
 // files, and any of the four may be nil. The brokers' default applies only when a topic is created, so a topic whose new files
 // have no count keeps the one that it has.
 func (c *topicChange) counts(topic, key, defaultKey string, old, now *inventory.Count) (was, is *inventory.Count) {
-	supplied := func(s *side) *inventory.Count { return countOf(link.Pairs(s.Settings).Get(topic + ":" + key)) }
-	inv, oldDefault := c.before.Inventory, c.before.brokerValue(defaultKey)
+	supplied := func(s *side) *inventory.Count {
+		return countOf(link.Pairs(s.scenario.Input.Settings).Get(topic + ":" + key))
+	}
+	inv, oldDefault := c.before.scenario.Input.Inventory, c.before.brokerValue(defaultKey)
 	changesDefault := oldDefault != c.after.brokerValue(defaultKey)
 	was = cmp.Or(old, supplied(c.before))
 	is = cmp.Or(now, supplied(c.after))

@@ -289,7 +289,7 @@ func overrides(all []definition, settings []core.Pair, stays func(topic string) 
 // existing file to the resources or removes it from them.
 func kustomizeChanges(before, after *side) error {
 	for _, sides := range [][2]*side{{after, before}, {before, after}} {
-		for _, w := range sides[0].Inventory.Warnings {
+		for _, w := range sides[0].scenario.Input.Inventory.Warnings {
 			at := cluster.Place{File: w.File, Line: int(w.Line)}
 			switch {
 			case !sides[0].own[w.File]:
@@ -306,5 +306,5 @@ func kustomizeChanges(before, after *side) error {
 // lists reports whether the side has files of a base name, and no Kustomization omits one.
 func (s *side) lists(name string) bool {
 	return slices.ContainsFunc(s.files, func(f inventory.File) bool { return path.Base(f.Name) == name }) &&
-		!slices.ContainsFunc(s.Inventory.Warnings, func(w inventory.Notice) bool { return w.Kind == kafkaconf.Unlisted && path.Base(w.File) == name })
+		!slices.ContainsFunc(s.scenario.Input.Inventory.Warnings, func(w inventory.Notice) bool { return w.Kind == kafkaconf.Unlisted && path.Base(w.File) == name })
 }

@@ -27,14 +27,14 @@ type MetadataChange struct {
 //
 // Source: TopicBasedRemoteLogMetadataManager, which reads the rlmm.config retention only to create the topic.
 func (c *Change) Metadata(wanted func() bool) MetadataChange {
-	m := MetadataChange{Before: c.before.MetadataRisk(wanted), After: c.after.MetadataRisk(wanted)}
+	m := MetadataChange{Before: c.before.scenario.MetadataRisk(wanted), After: c.after.scenario.MetadataRisk(wanted)}
 	old := c.before.brokerValue(effect.MetadataRetention)
 	now := c.after.brokerValue(effect.MetadataRetention)
 	exists := m.Before != nil || isBool(c.before.brokerValue(tieringKey), true)
-	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || names.HasKey(c.after.Settings, effect.MetadataRetention) {
+	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || names.HasKey(c.after.scenario.Input.Settings, effect.MetadataRetention) {
 		return m
 	}
-	unchanged := c.after.With(nil, []core.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)
+	unchanged := c.after.scenario.With(nil, []core.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)
 	if unchanged != nil && unchanged.Orphans {
 		m.After = unchanged
 		m.Gaps = []gap.Gap{{
@@ -47,8 +47,8 @@ func (c *Change) Metadata(wanted func() bool) MetadataChange {
 
 // brokerValue returns the value that the side's files give a broker setting, or "".
 func (s *side) brokerValue(key string) string {
-	if i := slices.IndexFunc(s.Inventory.Broker, func(b inventory.Setting) bool { return b.Key == key }); i >= 0 {
-		return s.Inventory.Broker[i].Value
+	if i := slices.IndexFunc(s.scenario.Input.Inventory.Broker, func(b inventory.Setting) bool { return b.Key == key }); i >= 0 {
+		return s.scenario.Input.Inventory.Broker[i].Value
 	}
 	return ""
 }

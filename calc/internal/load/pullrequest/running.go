@@ -17,7 +17,7 @@ import (
 // resizeVolumes gives the running cluster's log directories the new sizes of their volumes. What is in use stays so, also if it
 // is not Kafka's.
 func (s *side) resizeVolumes(before *side) {
-	inv, pools := s.Inventory, before.Inventory.Pools
+	inv, pools := s.scenario.Input.Inventory, before.scenario.Input.Inventory.Pools
 	type resize struct{ from, to units.Bytes }
 	var all []resize
 	for i := range pools {
@@ -52,11 +52,11 @@ func (s *side) resizeVolumes(before *side) {
 // resizeRunning adds the brokers that the change adds. After a reassignment, it also removes brokers, and gives the others
 // their new volumes. Without one, [lostStorage] decides.
 func (c *Change) resizeRunning() {
-	old := volumesByBroker(c.before.Inventory)
-	now := volumesByBroker(c.after.Inventory)
+	old := volumesByBroker(c.before.scenario.Input.Inventory)
+	now := volumesByBroker(c.after.scenario.Input.Inventory)
 	brokers := cluster.BrokersOf(c.After.Description)
-	isRunning := len(c.after.Inventory.LogDirs) > 0 || len(now) < len(old)
-	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || names.HasKey(c.after.Settings, "brokers") ||
+	isRunning := len(c.after.scenario.Input.Inventory.LogDirs) > 0 || len(now) < len(old)
+	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || names.HasKey(c.after.scenario.Input.Settings, "brokers") ||
 		len(now) < len(old) && !brokers.Balanced {
 		return
 	}
@@ -66,7 +66,7 @@ func (c *Change) resizeRunning() {
 	sameSize := func(a, b inventory.Volume) bool { return a.Bytes == b.Bytes }
 	for i, volumes := range now {
 		switch {
-		case volumes == nil || names.HasKey(c.after.Settings, "disk", "volumes", "log.dirs"):
+		case volumes == nil || names.HasKey(c.after.scenario.Input.Settings, "disk", "volumes", "log.dirs"):
 		case slices.EqualFunc(volumes, old[i%len(old)], sameSize): // the measured sizes are more exact
 		case i >= len(old):
 			setVolumes(&resized[i], volumes)
@@ -75,10 +75,10 @@ func (c *Change) resizeRunning() {
 			setVolumes(&resized[i], volumes)
 		}
 	}
-	c.After.Brokers = resized
+	c.After.Description.Brokers = resized
 	if c.Relocates {
-		for i := range c.After.Topics {
-			c.After.Topics[i].Assignment, c.After.Topics[i].Dirs = nil, nil
+		for i := range c.After.Description.Topics {
+			c.After.Description.Topics[i].Assignment, c.After.Description.Topics[i].Dirs = nil, nil
 		}
 	}
 }

@@ -32,13 +32,13 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 	old, now := c.SharingBrokers(c.brokersBefore, c.brokersAfter)
 	exists := func(on *scenario.Cluster) map[string]*cluster.Topic {
 		all := map[string]*cluster.Topic{}
-		for i := range on.Topics {
-			all[on.Topics[i].Name] = &on.Topics[i]
+		for i := range on.Description.Topics {
+			all[on.Description.Topics[i].Name] = &on.Description.Topics[i]
 		}
 		return all
 	}
 	was, is := exists(c.Before), exists(c.After)
-	today = c.before.Edited(func(in *scenario.Input) {
+	today = c.before.scenario.Edited(func(in *scenario.Input) {
 		in.Finish = func(d *cluster.Description, _ []core.Pair) {
 			f.finish(d, was)
 			if !reflect.DeepEqual(old.Brokers, c.brokersBefore.Brokers) {
@@ -46,9 +46,9 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 			}
 		}
 	})
-	changed = c.after.Edited(func(in *scenario.Input) {
+	changed = c.after.scenario.Edited(func(in *scenario.Input) {
 		in.Inventory, in.Settings, in.FilesChangeNoSize = c.measured, slices.Clone(in.Settings), f.IsEmpty
-		for _, t := range c.After.Topics {
+		for _, t := range c.After.Description.Topics {
 			if c.repartitioned[t.Name] { // as a setting, the count keeps the measured replicas
 				in.Settings = append(in.Settings, core.Pair{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(t.Partitions)})
 			}
@@ -111,7 +111,9 @@ func (f Facts) finish(d *cluster.Description, exists map[string]*cluster.Topic) 
 
 // withTyped returns the brokers after the change, with the count and the disks that further settings have given the merged ones.
 func (c *Change) withTyped(on, merged usage.Cluster, settings []core.Pair) []placement.BrokerSpec {
-	isTyped := func(key string) bool { return link.Pairs(settings).Get(key) != link.Pairs(c.after.Settings).Get(key) }
+	isTyped := func(key string) bool {
+		return link.Pairs(settings).Get(key) != link.Pairs(c.after.scenario.Input.Settings).Get(key)
+	}
 	if isTyped("brokers") {
 		on = on.Resized(len(merged.Brokers))
 	}
@@ -134,9 +136,9 @@ func (c *Change) place(t *cluster.Topic, places map[string]usage.Topic, on usage
 // SharingBrokers returns the brokers of both sides. A side that does not define them has those of the other.
 func (c *Change) SharingBrokers(old, now usage.Cluster) (_, _ usage.Cluster) {
 	switch {
-	case old.Disk() == 0 || c.Before.BrokersAssumed() && len(old.Brokers) <= len(now.Brokers):
+	case old.Disk() == 0 || c.Before.Description.BrokersAssumed() && len(old.Brokers) <= len(now.Brokers):
 		old.Brokers = now.Brokers
-	case now.Disk() == 0 || c.After.BrokersAssumed() && len(now.Brokers) <= len(old.Brokers):
+	case now.Disk() == 0 || c.After.Description.BrokersAssumed() && len(now.Brokers) <= len(old.Brokers):
 		now.Brokers = old.Brokers
 	}
 	return old, now

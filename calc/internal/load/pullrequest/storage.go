@@ -18,10 +18,10 @@ import (
 // keepPoolOrder puts the old pools first and in their old order, so that added ones do not take the IDs of their brokers.
 func (s *side) keepPoolOrder(before *side) {
 	rank := map[string]int{} // below 0 for the old pools
-	for i, p := range slices.Backward(before.Inventory.Pools) {
-		rank[p.Name] = i - len(before.Inventory.Pools)
+	for i, p := range slices.Backward(before.scenario.Input.Inventory.Pools) {
+		rank[p.Name] = i - len(before.scenario.Input.Inventory.Pools)
 	}
-	slices.SortStableFunc(s.Inventory.Pools, func(a, b inventory.Pool) int { return rank[a.Name] - rank[b.Name] })
+	slices.SortStableFunc(s.scenario.Input.Inventory.Pools, func(a, b inventory.Pool) int { return rank[a.Name] - rank[b.Name] })
 }
 
 // refuseStorage gives each pool whose change of storage is refused its old volumes. A volume that the change shrinks has the
@@ -29,9 +29,9 @@ func (s *side) keepPoolOrder(before *side) {
 //
 // Source: StorageDiff and KafkaPool of Strimzi. Kubernetes accepts no change to the claim templates of a StatefulSet.
 func (s *side) refuseStorage(before *side, changes []*resourceChange) (departures []Departure) {
-	for i := range s.Inventory.Pools {
-		now := &s.Inventory.Pools[i]
-		old := poolNamed(before.Inventory.Pools, now.Name)
+	for i := range s.scenario.Input.Inventory.Pools {
+		now := &s.scenario.Input.Inventory.Pools[i]
+		old := poolNamed(before.scenario.Input.Inventory.Pools, now.Name)
 		if old == nil {
 			continue
 		}
@@ -60,9 +60,9 @@ func (s *side) keepIgnored(before *side, resources []inventory.Resource) (depart
 		if r.Topic != "" || r.Ignored == nil {
 			continue
 		}
-		for i := range s.Inventory.Pools {
-			now := &s.Inventory.Pools[i]
-			written, old := *now, cmp.Or(poolNamed(before.Inventory.Pools, now.Name), now)
+		for i := range s.scenario.Input.Inventory.Pools {
+			now := &s.scenario.Input.Inventory.Pools[i]
+			written, old := *now, cmp.Or(poolNamed(before.scenario.Input.Inventory.Pools, now.Name), now)
 			if slices.Contains(r.Ignored, "disk") && !lacksVolume(now, old) {
 				now.Volumes = old.Volumes
 			}
@@ -73,7 +73,7 @@ func (s *side) keepIgnored(before *side, resources []inventory.Resource) (depart
 				departures = append(departures, Departure{Outcome: Unaltered, Tool: r.Tool, Pool: now.Name, From: r.Address, KeepsVolumes: keepsVolumes})
 			}
 		}
-		if slices.Contains(r.Ignored, "config") && !sameSettings(before.Inventory.Broker, s.Inventory.Broker) {
+		if slices.Contains(r.Ignored, "config") && !sameSettings(before.scenario.Input.Inventory.Broker, s.scenario.Input.Inventory.Broker) {
 			gaps = append(gaps, gap.Gap{
 				Missing: fmt.Sprintf("the broker settings of %s, which is paused or ignores changes", shown(r.Address)), Of: r.File,
 				Next: gap.Do("check that the new settings are applied"),

@@ -75,13 +75,13 @@ type topicChange struct {
 // applyTopicChanges applies the change of each topic as its tool does, and returns where that departs from the files.
 func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (departures []Departure) {
 	c := topicChange{
-		before: before, after: s, old: byTopic(p.old), now: byTopic(p.now), oldTopics: topicsByName(before.Inventory),
+		before: before, after: s, old: byTopic(p.old), now: byTopic(p.now), oldTopics: topicsByName(before.scenario.Input.Inventory),
 		position: map[string]int{}, successors: map[identity]string{}, protected: map[identity]bool{},
 		cruiseControl: slices.ContainsFunc(p.now, func(r inventory.Resource) bool { return r.CruiseControl }),
-		listed:        listedCountsOf(before.Inventory.Sizes),
+		listed:        listedCountsOf(before.scenario.Input.Inventory.Sizes),
 		keepsTopics:   turnsOff(p.old, "delete.topic.enable") && turnsOff(p.now, "delete.topic.enable"),
 	}
-	for i, t := range s.Inventory.Topics {
+	for i, t := range s.scenario.Input.Inventory.Topics {
 		c.position[t.Name] = i
 	}
 	for topic, r := range c.now {
@@ -97,7 +97,7 @@ func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (depart
 			departures = append(departures, c.follow(&r)...)
 		}
 	}
-	for _, t := range before.Inventory.Topics {
+	for _, t := range before.scenario.Input.Inventory.Topics {
 		if !decided[t.Name] {
 			departures = append(departures, c.apply(t.Name)...)
 		}
@@ -180,7 +180,7 @@ func (c *topicChange) apply(name string) []Departure {
 
 // keep gives the new side the topic of a resource as it was, and returns that departure.
 func (c *topicChange) keep(r *inventory.Resource, o Outcome) []Departure {
-	inv := c.after.Inventory
+	inv := c.after.scenario.Input.Inventory
 	if i, exists := c.position[r.Topic]; exists {
 		inv.Topics[i] = *c.oldTopics[r.Topic]
 	} else {
@@ -201,7 +201,7 @@ func (c *topicChange) alter(name string, r *inventory.Resource) (departures []De
 	}
 	r = cmp.Or(r, &inventory.Resource{Tool: listOfTopics})
 	known := inPlace[kindOf(r)]
-	old, now := new(*c.oldTopics[name]), &c.after.Inventory.Topics[i]
+	old, now := new(*c.oldTopics[name]), &c.after.scenario.Input.Inventory.Topics[i]
 	old.Partitions, now.Partitions = c.counts(name, "partitions", "num.partitions", old.Partitions, now.Partitions)
 	old.Replication, now.Replication = c.counts(name, "replication.factor", "default.replication.factor", old.Replication, now.Replication)
 	depart := func(o Outcome) { departures = append(departures, Departure{Outcome: o, Tool: r.Tool, Topic: name}) }

@@ -41,15 +41,15 @@ func (a Ambiguity) indexIn(settings []core.Pair) int {
 
 // Ambiguities returns those that the scenario or its baseline uses.
 func (s *Scenario) Ambiguities() (all []Ambiguity) {
-	for _, a := range s.words.ambiguous {
-		if a.indexIn(s.Settings) >= 0 || s.base != nil && a.indexIn(s.base.Settings) >= 0 {
+	for _, a := range s.Input.words.ambiguous {
+		if a.indexIn(s.Input.Settings) >= 0 || s.base != nil && a.indexIn(s.base.Input.Settings) >= 0 {
 			all = append(all, a)
 		}
 	}
 	var cells Ambiguity
-	for _, n := range s.Inventory.Warnings {
+	for _, n := range s.Input.Inventory.Warnings {
 		key, value, _ := strings.Cut(n.Key, "=")
-		if n.Kind != kafkaconf.TwoMeanings || names.HasKey(s.Settings, key, names.WithTopic(n.Subject, key)) {
+		if n.Kind != kafkaconf.TwoMeanings || names.HasKey(s.Input.Settings, key, names.WithTopic(n.Subject, key)) {
 			continue
 		}
 		cells.Other = append(cells.Other, core.Pair{Key: names.WithTopic(n.Subject, key), Value: value})
@@ -67,14 +67,14 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
 	if a.read.Key == "" {
 		return s.supposing(func(side *Scenario) []core.Pair {
-			return without(a.Other, func(p core.Pair) bool { return names.HasKey(side.Settings, p.Key, names.WithoutTopic(p.Key)) })
+			return without(a.Other, func(p core.Pair) bool { return names.HasKey(side.Input.Settings, p.Key, names.WithoutTopic(p.Key)) })
 		})
 	}
 	return s.supposing(func(side *Scenario) []core.Pair {
-		i := a.indexIn(side.Settings)
+		i := a.indexIn(side.Input.Settings)
 		if i < 0 {
 			return nil
 		}
-		return []core.Pair{{Key: names.TopicPrefix(side.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
+		return []core.Pair{{Key: names.TopicPrefix(side.Input.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
 	})
 }

@@ -31,7 +31,7 @@ type Autoscaling struct {
 func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	there := &Scenario{Input: s.Input}
 	if service != "" {
-		there.ServiceID = service
+		there.Input.ServiceID = service
 	}
 	if there.Offer() == nil {
 		return a
@@ -121,9 +121,9 @@ func (c *Cluster) autoscale(isToday bool, today func() usage.Running) {
 		return
 	}
 	c.Assumed = slices.Concat(stated.Assumed(), c.Assumed)
-	if s.DiskUsed() == "" { // that is a part of the disk in the input
+	if s.Input.DiskUsed() == "" { // that is a part of the disk in the input
 		isTyped := func(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
-		a.IsSteady = s.StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Topics, isTyped)
+		a.IsSteady = s.StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Description.Topics, isTyped)
 		if measured := cluster.MeasuredFullest(s.mergeAll(false).Description).Peak; measured > a.Bought { // the disks have grown since
 			a.Start = a.Holding(measured)
 		}
@@ -134,13 +134,13 @@ func (c *Cluster) autoscale(isToday bool, today func() usage.Running) {
 
 // running returns the fullest disk that the scenario has before its change or its fixes. It is empty for a plan.
 func (s *Scenario) running() usage.Running {
-	if s.comparison != nil {
-		return s.comparison.scenario.fullestToday()
+	if s.Input.comparison != nil {
+		return s.Input.comparison.scenario.fullestToday()
 	}
 	if !s.IsRunning() {
 		return usage.Running{}
 	}
-	for s.base != nil && s.base.IsRunning() && s.base.used.asTyped() == s.used.asTyped() && s.base.managedDisks().Disk() > 0 {
+	for s.base != nil && s.base.IsRunning() && s.base.Input.used.asTyped() == s.Input.used.asTyped() && s.base.managedDisks().Disk() > 0 {
 		s = s.base
 	}
 	return s.fullestToday()
@@ -149,12 +149,12 @@ func (s *Scenario) running() usage.Running {
 // fullestToday returns the fullest disk of a scenario that describes a running cluster.
 func (s *Scenario) fullestToday() usage.Running {
 	disks := s.managedDisks()
-	today := usage.Running{Size: disks.Disk(), Used: s.UsedBytes()}
-	if s.DiskUsed() == "" && s.HasMeasuredSizes() {
+	today := usage.Running{Size: disks.Disk(), Used: s.Input.UsedBytes()}
+	if s.Input.DiskUsed() == "" && s.HasMeasuredSizes() {
 		today.Used = cluster.MeasuredFullest(s.mergeAll(false).Description).Peak
 	}
 	if a, isOn := s.AutoscalingOn("").Policy(disks); isOn {
-		if s.DiskUsed() == "" && today.Used > today.Size { // the disks have grown since
+		if s.Input.DiskUsed() == "" && today.Used > today.Size { // the disks have grown since
 			today.Size = a.Holding(today.Used)
 		}
 		if today.Size < a.Most {

@@ -71,7 +71,7 @@ func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 // ManagesStorage reports whether the customer of a service has no storage that could fill up. With "", the service is the scenario's.
 func (s *Scenario) ManagesStorage(service string) bool {
 	there := &Scenario{Input: s.Input}
-	there.ServiceID = cmp.Or(service, s.ServiceID)
+	there.Input.ServiceID = cmp.Or(service, s.Input.ServiceID)
 	offer := there.Offer()
 	if offer == nil {
 		return false

@@ -53,10 +53,10 @@ func (in *Input) readChanges(baseline *Scenario, settings []core.Pair, factors m
 	if named == nil {
 		return
 	}
-	today := baseline.mergeAll(false).Topics
+	today := baseline.mergeAll(false).Description.Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !baseline.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
+		isMeant := !baseline.Input.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
 		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
 			in.added = append(slices.Clip(in.added), name)
 		}
@@ -121,7 +121,7 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 		}
 	}
 	if files == nil {
-		files = s.Files
+		files = s.Input.Files
 	}
 	return commandLine("compare", files, today, changes)
 }

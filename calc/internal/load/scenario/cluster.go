@@ -17,7 +17,7 @@ import (
 
 // Cluster is all topics and brokers of a scenario, with the defaults of its service.
 type Cluster struct {
-	*cluster.Description
+	Description *cluster.Description
 	Goals
 	Service Service
 	// Typed are the user's settings, without the goals and the service's options.
@@ -40,17 +40,17 @@ func (s *Scenario) Cluster(open ...string) (*Cluster, error) {
 func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cluster, error) {
 	c := &Cluster{Goals: s.Goals, source: s}
 	var errs []error
-	for _, p := range s.Problems {
+	for _, p := range s.Input.Problems {
 		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})
 	}
 	for _, p := range s.InvalidGoals {
 		errs = append(errs, InputError(p.Key, "%v", p))
 	}
-	if s.Defaults != nil && s.Defaults.Problems != nil { // further problems would be consequences
+	if s.Input.Defaults != nil && s.Input.Defaults.Problems != nil { // further problems would be consequences
 		return c, errors.Join(errs...)
 	}
 	var options []core.Pair
-	for _, p := range s.Settings {
+	for _, p := range s.Input.Settings {
 		_, isOption := provider.OptionOf(p.Key)
 		switch {
 		case IsGoal(p.Key):
@@ -60,7 +60,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
 		case s.isUnreadOption(p):
 			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
-		case isOption && s.ServiceID == "" && s.Inventory.Service == "":
+		case isOption && s.Input.ServiceID == "" && s.Input.Inventory.Service == "":
 			hint := "select a service, or remove it"
 			if p.Key == "storage" {
 				hint = "use disk for the size of each broker's disk, or select a service"
@@ -89,14 +89,14 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if offer := c.Service.Offer; offer != nil && !offer.Fills && !names.HasKey(c.Typed, "volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
-	if s.DiskUsed() != "" { // that includes the service's own space
+	if s.Input.DiskUsed() != "" { // that includes the service's own space
 		c.Service.Limits.Overhead = 0
 	}
-	c.Assumed = slices.Concat(s.Assumed, c.Service.Assumptions())
+	c.Assumed = slices.Concat(s.Input.Assumed, c.Service.Assumptions())
 	if err = errors.Join(append(errs, err, c.Service.err)...); err != nil {
 		return c, err
 	}
-	return c, c.completeFiles(s.DirSize, s.Feed)
+	return c, c.completeFiles(s.Input.DirSize, s.Input.Feed)
 }
 
 // completeFiles applies [Input.DirSize] and [Input.Feed].
@@ -106,14 +106,14 @@ func (c *Cluster) completeFiles(dirSize, feed string) error {
 		if err != nil {
 			return fmt.Errorf("size: %w", err)
 		}
-		c.SizeDirs(size)
+		c.Description.SizeDirs(size)
 	}
 	if feed == "" {
 		return nil
 	}
 	rate, err := units.ParseRate(feed)
 	if err == nil {
-		err = c.FeedPresent(rate)
+		err = c.Description.FeedPresent(rate)
 	}
 	if err != nil {
 		return fmt.Errorf("throughput: %w", err)
@@ -126,9 +126,9 @@ func (c *Cluster) ShareStorage() {
 	svc := &c.Service
 	svc.useOwnSpace(c.source, c.Description)
 	switch {
-	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Brokers) > 0:
+	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Description.Brokers) > 0:
 		brokers := cluster.BrokersOf(c.Description)
-		c.Brokers = brokers.WithDisk(brokers.Disk() / units.Bytes(len(c.Brokers))).Brokers
+		c.Description.Brokers = brokers.WithDisk(brokers.Disk() / units.Bytes(len(c.Description.Brokers))).Brokers
 		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))
 	case svc.Offer != nil && (!svc.PerBroker() || svc.Offer.AlwaysTiered):
 		c.Warnings = append(c.Warnings, fmt.Sprintf("%s manages the brokers' disks itself; the sizes are those that Apache Kafka would need", svc.Offer.Name))
@@ -137,7 +137,7 @@ func (c *Cluster) ShareStorage() {
 
 // useOwnSpace puts the space that the service uses itself on each disk, as other data. A measured usage includes it.
 func (svc *Service) useOwnSpace(s *Scenario, d *cluster.Description) {
-	if own := svc.Limits.Overhead; own > 0 && s.DiskUsed() == "" {
+	if own := svc.Limits.Overhead; own > 0 && s.Input.DiskUsed() == "" {
 		cluster.UseOnEachDisk(d, own)
 	}
 	svc.Limits.Overhead = 0

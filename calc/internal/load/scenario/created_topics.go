@@ -47,7 +47,7 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 // completeCreated gives a topic that a plan's scheduled change creates the settings for all topics, and the service's defaults.
 // The change itself has the counts and the throughput.
 func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
-	for _, p := range slices.Concat(without(s.Settings, isTopicSetting), s.forAll) {
+	for _, p := range slices.Concat(without(s.Input.Settings, isTopicSetting), s.Input.forAll) {
 		_, _, known := core.SettingOf(p.Key)
 		if known && !cluster.OwnKey(p.Key) && !slices.Contains(cluster.SizeKeys, p.Key) && p.Key != "seed" {
 			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one

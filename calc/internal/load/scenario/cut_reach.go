@@ -12,12 +12,12 @@ import (
 // SparingTopics returns the scenario in which the topics of [cluster.SparedByCut] have their values by name. It replaces those of an earlier
 // call, because a further change may have another cut.
 func (s *Scenario) SparingTopics(baseline *Scenario) *Scenario {
-	if s.spared != nil {
+	if s.Input.spared != nil {
 		s = s.Edited(func(in *Input) {
 			in.Settings, in.spared = without(in.Settings, func(p core.Pair) bool { return slices.Contains(in.spared, p) }), nil
 		})
 	}
-	if !s.restore.ends() {
+	if !s.Input.restore.ends() {
 		return s
 	}
 	var spared []core.Pair
@@ -44,12 +44,12 @@ func (s *Scenario) sparedBy(limit core.Pair, baseline *Scenario) (spared []core.
 		today[before.Topics[i].Name] = &before.Topics[i]
 	}
 	isSet := map[string]bool{}
-	for _, p := range s.Settings {
+	for _, p := range s.Input.Settings {
 		isSet[p.Key] = true
 	}
 	var topics []cluster.ReachedTopic
-	for _, t := range s.mergeAll(false).Topics {
-		if !cluster.IsUserTopic(&t) || isSet[names.WithTopic(t.Name, limit.Key)] || s.IsDiskUsage(t.Name) {
+	for _, t := range s.mergeAll(false).Description.Topics {
+		if !cluster.IsUserTopic(&t) || isSet[names.WithTopic(t.Name, limit.Key)] || s.Input.IsDiskUsage(t.Name) {
 			continue
 		}
 		reached := cluster.ReachedTopic{Name: t.Name}
@@ -58,7 +58,7 @@ func (s *Scenario) sparedBy(limit core.Pair, baseline *Scenario) (spared []core.
 		}
 		topics = append(topics, reached)
 	}
-	kept := cluster.SparedByCut(limit, link.Input(slices.Concat(before.Settings, baseline.Settings)), topics)
+	kept := cluster.SparedByCut(limit, link.Input(slices.Concat(before.Settings, baseline.Input.Settings)), topics)
 	for _, t := range topics {
 		if value, isSpared := kept[t.Name]; isSpared {
 			spared = append(spared, core.Pair{Key: names.WithTopic(t.Name, limit.Key), Value: value})

@@ -16,7 +16,7 @@ import (
 
 // OnlyDeclares reports whether the files are manifests or configs, without any output of a running cluster.
 func (s *Scenario) OnlyDeclares() bool {
-	if !s.Inventory.OnlyDeclares() {
+	if !s.Input.Inventory.OnlyDeclares() {
 		return false
 	}
 	extracts, err := s.Extracts()
@@ -25,7 +25,7 @@ func (s *Scenario) OnlyDeclares() bool {
 
 // onlyConfigures reports whether the files, which have some extracts, show nothing but settings.
 func (s *Scenario) onlyConfigures(extracts []inventory.Source) bool {
-	return s.Document == nil && !s.Inventory.Measures() &&
+	return s.Input.Document == nil && !s.Input.Inventory.Measures() &&
 		!slices.ContainsFunc(extracts, func(f inventory.Source) bool { return !extract.Settings.Is(f.Data) })
 }
 
@@ -33,11 +33,11 @@ func (s *Scenario) onlyConfigures(extracts []inventory.Source) bool {
 // the disks and the topics if they show none. A topic without a throughput lacks nothing else.
 func (s *Scenario) gapsOnceCompleted(shown Link) []gap.Gap {
 	entered := link.Pairs{{Key: "brokers", Value: someBrokers}, {Key: "disk", Value: "1TB"}}
-	entered = without(entered, func(p core.Pair) bool { return shown.Shared.Get(p.Key) != "" || names.HasKey(s.Settings, p.Key) })
-	if !s.Inventory.Measures() {
+	entered = without(entered, func(p core.Pair) bool { return shown.Shared.Get(p.Key) != "" || names.HasKey(s.Input.Settings, p.Key) })
+	if !s.Input.Inventory.Measures() {
 		entered = entered.With("topic.produce", "1MB/s")
 	}
-	if len(s.Inventory.Topics) == 0 {
+	if len(s.Input.Inventory.Topics) == 0 {
 		entered = entered.With("partitions", "1").With("replication.factor", "1")
 	}
 	return s.With(nil, entered).Omissions(Plan{}).Gaps
@@ -55,7 +55,7 @@ func (s *Scenario) lacksCounts() bool {
 // LinkLosesGaps reports whether the files leave something open that [Scenario.Link] cannot express. Its answer could then be ok where
 // theirs is not. A link marks an unknown retention time, repeats the invalid value of a setting, and asks for missing brokers and disks.
 func (s *Scenario) LinkLosesGaps() bool {
-	_, problems := s.Inventory.Review(inventory.Use{Overrides: s.Settings})
+	_, problems := s.Input.Inventory.Review(inventory.Use{Overrides: s.Input.Settings})
 	if slices.ContainsFunc(problems, func(p inventory.Problem) bool { _, _, isSetting := core.SettingOf(p.Key); return !isSetting }) {
 		return true
 	}

@@ -65,8 +65,8 @@ func AffectsSize(key string) bool {
 
 // editing returns a copy of the scenario whose inventory, with its list of topics, may be changed.
 func (s *Scenario) editing() *Scenario {
-	edited, inv := s.With(nil, nil), *s.Inventory
-	inv.Topics, edited.Inventory = slices.Clone(inv.Topics), &inv
+	edited, inv := s.With(nil, nil), *s.Input.Inventory
+	inv.Topics, edited.Input.Inventory = slices.Clone(inv.Topics), &inv
 	return edited
 }
 
@@ -78,7 +78,7 @@ func without[T any](items []T, remove func(T) bool) []T {
 // TopicNames returns the names of the topics in the scenario's files.
 func (s *Scenario) TopicNames() map[string]bool {
 	names := map[string]bool{}
-	for _, t := range s.merge(nil, cluster.Options{AsEntered: true}).Topics {
+	for _, t := range s.merge(nil, cluster.Options{AsEntered: true}).Description.Topics {
 		names[t.Name] = true
 	}
 	return names

@@ -41,7 +41,7 @@ func resizeDirs(d *cluster.Description, settings []core.Pair) (problems []*clust
 // PathsWithoutSizes returns the setting that must accompany a new value of disk, because sizes in log.dirs would win over it. It is
 // nil if there are none.
 func (s *Scenario) PathsWithoutSizes() []core.Pair {
-	paths, sizes := cluster.CutDirSizes(valueOf(s.Settings, "log.dirs"))
+	paths, sizes := cluster.CutDirSizes(valueOf(s.Input.Settings, "log.dirs"))
 	if sizes == nil {
 		return nil
 	}

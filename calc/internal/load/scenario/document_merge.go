@@ -22,7 +22,7 @@ func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []co
 	}
 	edits.Kept, edits.Counts = map[string]bool{}, map[string]cluster.Counts{}
 	today := map[string]link.Pairs{}
-	for _, row := range s.Document.Topics {
+	for _, row := range s.Input.Document.Topics {
 		if len(row.Today) > 0 {
 			edits.Kept[row.Label()], today[row.Label()] = true, row.Today
 		}
@@ -47,10 +47,10 @@ func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []co
 // completeDocument gives a merged description the disk sizes, the limits and the scheduled changes of the plan. hasDefaults selects
 // those of the service.
 func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (problems []*cluster.Problem) {
-	options := s.Document.Cluster
+	options := s.Input.Document.Cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
-	isOfInstance := f.dirSize == 0 && !s.HasBrokerDisks()                                              // the merge has left that disk out, because no broker has it
-	if valueOf(s.Settings, "disk") == diskPerBroker(*s.Document) && !s.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
+	isOfInstance := f.dirSize == 0 && !s.HasBrokerDisks()                                                          // the merge has left that disk out, because no broker has it
+	if valueOf(s.Input.Settings, "disk") == diskPerBroker(*s.Input.Document) && !s.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
 		f.sizeDisks(d, options.Get("disk"))
 		cluster.SizeTypedDirs(d)
 	}
@@ -76,13 +76,13 @@ func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (p
 // that topic would have no daily peak.
 func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	const key = "topic.peak"
-	factor := valueOf(s.arguments, key)
+	factor := valueOf(s.Input.arguments, key)
 	if factor == "" || s.KeepsReplicas() || new(core.Input).Set(key, factor) == nil {
 		return nil
 	}
 	for _, t := range d.Topics {
-		isRow := slices.ContainsFunc(s.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !names.HasKey(s.arguments, t.Name+":"+key) {
+		isRow := slices.ContainsFunc(s.Input.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
+		if !isRow && cluster.IsUserTopic(&t) && !names.HasKey(s.Input.arguments, t.Name+":"+key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}
@@ -97,7 +97,7 @@ func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluste
 	for _, size := range cluster.Sizes(d) {
 		inferred[size.Topic] = size.Applies() && size.Bytes > 0
 	}
-	for _, row := range s.Document.Topics {
+	for _, row := range s.Input.Document.Topics {
 		if name := row.Label(); inferred[name] && replacesUnknownRetention(row) {
 			text := fmt.Sprintf("the files do not show the retention time that topic %s has today; set %s, or its throughput", name, cluster.MeasuredRetention)
 			problems = append(problems, &cluster.Problem{Text: text, Topic: name, Setting: cluster.MeasuredRetention})

@@ -27,7 +27,7 @@ func TestARetentionArgumentKeepsTheThroughputOfAMeasuredRow(t *testing.T) {
 		for _, arguments := range []string{"", "retention=14d", "a:retention=1d", "retention=14d a:retention=5d"} {
 			c, err := Load(inputWith(described(question+threeBrokers+`, "topics": [`+topic+`]`), arguments)).Cluster()
 			require.NoError(t, err)
-			assert.InEpsilon(t, 3.83e6, int64(c.Topics[0].Produce.PerSecond()), 0.01, question+arguments)
+			assert.InEpsilon(t, 3.83e6, int64(c.Description.Topics[0].Produce.PerSecond()), 0.01, question+arguments)
 		}
 	}
 }

@@ -50,7 +50,7 @@ func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 		r.FewerDirs = cluster.LosesDirs(was, is)
 		r.Needed = len(is.Brokers) < len(was.Brokers) || r.ChangesDirs && !r.AddsDirs
 	}
-	r.EditsLogDirs = s.AddDir != today.AddDir
+	r.EditsLogDirs = s.Input.AddDir != today.Input.AddDir
 	r.GrowsDisks = growsDisks(was, is) || r.EditsLogDirs
 	r.Needed = r.Needed || is.Balanced && !was.Balanced
 	factors := make(map[string]int, len(old.Topics))
@@ -118,7 +118,7 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []core
 		return MinInSync{Value: max(own, count(valueOf(stated, name+":"+key)))}
 	}
 	inherited := max(count(valueOf(stated, key)), 1)
-	for _, setting := range s.Inventory.Broker {
+	for _, setting := range s.Input.Inventory.Broker {
 		if setting.Key == key {
 			inherited = max(inherited, count(setting.Value))
 		}
@@ -126,7 +126,7 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []core
 	if setting, _ := cmp.Or(read, &inventory.Topic{}).Setting(key); setting.Origin == kafkaconf.OriginInherited {
 		inherited = max(inherited, count(setting.Value))
 	}
-	if c := cluster.Observed(s.Inventory); c != nil { // a manifest's value hides the inherited one above
+	if c := cluster.Observed(s.Input.Inventory); c != nil { // a manifest's value hides the inherited one above
 		inherited = max(inherited, count(c.TopicDefaults[key]))
 	}
 	if own := count(valueOf(stated, name+":"+key)); own > inherited || !today.Complete {

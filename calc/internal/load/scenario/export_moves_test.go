@@ -37,7 +37,7 @@ func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 	const excerpt = "All configs for topic orders are:\n" +
 		"  min.insync.replicas=2 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=2}\n"
 	s := Load(inputWith(excerpt, ""))
-	assert.Zero(t, s.MinInSyncOf("orders", &s.Inventory.Topics[0], nil), "an incomplete config leaves it unknown")
+	assert.Zero(t, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], nil), "an incomplete config leaves it unknown")
 
 	s = Load(inputWith(excerpt+"  retention.ms=604800000 sensitive=false synonyms={}\n  retention.bytes=-1 sensitive=false synonyms={}\n"+
 		"  cleanup.policy=delete sensitive=false synonyms={}\n", ""))
@@ -48,7 +48,7 @@ func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 		"orders:min.insync.replicas=1": {2, true},
 		"orders:min.insync.replicas=3": {3, false},
 	} {
-		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Inventory.Topics[0], pairsOf(stated)), stated)
+		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], pairsOf(stated)), stated)
 	}
 }
 
@@ -59,5 +59,5 @@ func TestGuardsAManifestHidesNoMinInSyncOfASnapshot(t *testing.T) {
 	in := inputWith(running, "")
 	in.Files = append(in.Files, cluster.File{Name: "topics.csv", Data: []byte("name,min.insync.replicas\norders,1\n")})
 	s := Load(in)
-	assert.Equal(t, MinInSync{2, true}, s.MinInSyncOf("orders", &s.Inventory.Topics[0], nil))
+	assert.Equal(t, MinInSync{2, true}, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], nil))
 }

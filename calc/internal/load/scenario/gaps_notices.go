@@ -77,8 +77,8 @@ var observed = []kafkaconf.Kind{kafkaconf.Unused, kafkaconf.PartialBroker, kafka
 
 // settles reports whether the user's settings supply what a notice says is missing.
 func (s *Scenario) settles(n inventory.Notice) bool {
-	disk := names.HasKey(s.Settings, "disk")
-	brokers := names.HasKey(s.Settings, "brokers")
+	disk := names.HasKey(s.Input.Settings, "disk")
+	brokers := names.HasKey(s.Input.Settings, "brokers")
 	switch n.Effect {
 	case kafkaconf.NoCapacity:
 		return disk
@@ -95,7 +95,7 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 	if n.Kind != kafkaconf.Override || !slices.Contains(effect.DeletingKeys(), n.Key) {
 		return false
 	}
-	tables := s.tables()
+	tables := s.Input.tables()
 	return tables[n.File] && !tables[n.Other.File] && s.today(n.Subject).Complete
 }
 
@@ -103,15 +103,15 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
 		row, _, _ := core.SettingOf(names.WithoutTopic(key))
-		return names.HasKey(s.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		return names.HasKey(s.Input.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
 // isSetForEachRow reports whether the user has set a key for some topics, and all other topics of a table have it.
 func (s *Scenario) isSetForEachRow(file, key string) bool {
-	return s.Given(key) != nil && !slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool {
+	return s.Given(key) != nil && !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !names.HasKey(s.Settings, t.Name+":"+key)
+		return t.File == file && value == "" && !names.HasKey(s.Input.Settings, t.Name+":"+key)
 	})
 }
 
@@ -194,7 +194,7 @@ func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
 // UnreadConfigs returns the topic configs and counts, as key or TOPIC:key, that an unread column may have and that nothing else
 // specifies. An export would create the topics without them.
 func (s *Scenario) UnreadConfigs() (keys []string) {
-	for _, n := range s.Inventory.Warnings {
+	for _, n := range s.Input.Inventory.Warnings {
 		if !isOfColumn(n) {
 			continue
 		}

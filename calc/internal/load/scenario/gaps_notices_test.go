@@ -36,7 +36,7 @@ func TestGapsOfNotices(t *testing.T) {
 	baseline := func(files ...string) Plan {
 		s := &Scenario{}
 		for _, name := range files {
-			s.Files = append(s.Files, cluster.File{Name: name})
+			s.Input.Files = append(s.Input.Files, cluster.File{Name: name})
 		}
 		return Plan{Baseline: s}
 	}

@@ -14,7 +14,7 @@ import (
 // Idle returns the keys of the user's settings that have no effect on any topic that they apply to. A setting that a rule of a
 // service limits has one. offer may be nil.
 func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
-	if len(o.Changes) > 0 || s.Given("steps") != nil {
+	if len(o.Description.Changes) > 0 || s.Given("steps") != nil {
 		return nil // a step may give any setting an effect
 	}
 	resolved := map[int]*core.Scenario{} // nil for an invalid topic
@@ -28,13 +28,13 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 		return resolved[i]
 	}
 	used := map[string]bool{}
-	for _, p := range s.Settings {
+	for _, p := range s.Input.Settings {
 		name, key, scoped := names.CutTopic(p.Key)
 		if row, _, known := core.SettingOf(key); !known || isLimited(offer, row.Key) {
 			continue
 		}
-		for i := 0; i < len(o.Topics) && !used[key]; i++ {
-			if scoped && o.Topics[i].Name != name || o.Selected >= 0 && i != o.Selected {
+		for i := 0; i < len(o.Description.Topics) && !used[key]; i++ {
+			if scoped && o.Description.Topics[i].Name != name || o.Selected >= 0 && i != o.Selected {
 				continue
 			}
 			if topic := resolve(i); topic == nil || !isIdle(topic, offer, key) {
@@ -49,12 +49,12 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 
 // simulatedInput returns the settings of a topic. A cluster ignores the role of a replica, but a question about one topic does not.
 func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
-	t := &o.Topics[topic]
+	t := &o.Description.Topics[topic]
 	in := cluster.InputOf(o.Description, t)
 	if topic != o.Selected {
 		return in
 	}
-	for _, p := range slices.Concat(o.Settings, t.Settings, s.Settings) {
+	for _, p := range slices.Concat(o.Description.Settings, t.Settings, s.Input.Settings) {
 		if p.Key == "role" || p.Key == t.Name+":role" {
 			_ = in.Set("role", p.Value) // core.NewScenario reports an invalid one
 		}

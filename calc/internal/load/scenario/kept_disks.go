@@ -38,7 +38,7 @@ func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, setti
 
 // notePlannedDirs is [Input.noteChangedDirs] for a plan, whose disk is the size of each log directory on both sides.
 func (in *Input) notePlannedDirs(baseline *Scenario) {
-	old, now := baseline.Document.Cluster, in.Document.Cluster
+	old, now := baseline.Input.Document.Cluster, in.Document.Cluster
 	if in.dirs.from != nil || slices.Equal(old.Only("log.dirs", "volumes"), now.Only("log.dirs", "volumes")) {
 		return
 	}
@@ -50,38 +50,38 @@ func (in *Input) notePlannedDirs(baseline *Scenario) {
 
 // KeepingDisks returns the scenario as a change of running brokers: each disk keeps its size, unless the change gives one.
 func (s *Scenario) KeepingDisks() *Scenario {
-	if s.dirs.from == nil {
+	if s.Input.dirs.from == nil {
 		return s
 	}
-	before := s.dirs.from.KeepingDisks()
+	before := s.Input.dirs.from.KeepingDisks()
 	changed := s.Edited(func(in *Input) {
 		in.dirs.from, in.dirs.isChange = nil, true
 		in.Settings = s.withOneDirCount(before)
 	})
 	offer := s.Offer()
-	joinsDirs := offer != nil && !offer.Fills && !names.HasKey(changed.Settings, "volumes") // a managed broker has one disk
-	if s.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
+	joinsDirs := offer != nil && !offer.Fills && !names.HasKey(changed.Input.Settings, "volumes") // a managed broker has one disk
+	if s.Input.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
 		return changed
 	}
 	old := before.mergeAll(false).Description
 	was := cluster.BrokersOf(old)
 	if cluster.NamesDirs(old) {
-		changed.dirs.kept = old.Brokers
+		changed.Input.dirs.kept = old.Brokers
 	}
 	now := changed.mergeAll(false).Description
 	is := cluster.BrokersOf(now)
-	repeatsTotal := changed.dirs.kept == nil && !cluster.HasTypedSizes(now) && is.FewestDirs() > was.FewestDirs() && is.SmallestDir() == was.SmallestDir()
+	repeatsTotal := changed.Input.dirs.kept == nil && !cluster.HasTypedSizes(now) && is.FewestDirs() > was.FewestDirs() && is.SmallestDir() == was.SmallestDir()
 	if cluster.AssumesNewDisk(now) || repeatsTotal {
-		changed.dirs.newDisk = was.SmallestDir()
+		changed.Input.dirs.newDisk = was.SmallestDir()
 	}
 	return changed
 }
 
 // withOneDirCount returns the settings without today's log.dirs or volumes, if the change has another count under the other key.
 func (s *Scenario) withOneDirCount(before *Scenario) []core.Pair {
-	all := link.Pairs(s.Settings)
+	all := link.Pairs(s.Input.Settings)
 	count := func(key string) int { return planfile.Document{Cluster: all.Only(key)}.DisksPerBroker() }
-	unchanged := without(all.Only("log.dirs", "volumes"), func(p core.Pair) bool { return !slices.Contains(before.Settings, p) })
+	unchanged := without(all.Only("log.dirs", "volumes"), func(p core.Pair) bool { return !slices.Contains(before.Input.Settings, p) })
 	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
 		return all
 	}
@@ -90,23 +90,23 @@ func (s *Scenario) withOneDirCount(before *Scenario) []core.Pair {
 
 // addsFileWithSizes reports whether a file of the change has disk sizes, as a manifest does.
 func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
-	if len(s.Files) <= len(before.Files) {
+	if len(s.Input.Files) <= len(before.Input.Files) {
 		return false
 	}
-	added := Load(Input{Files: s.Files[len(before.Files):], Read: s.Read})
+	added := Load(Input{Files: s.Input.Files[len(before.Input.Files):], Read: s.Input.Read})
 	return cluster.BrokersOf(added.mergeAll(false).Description).SmallestDir() > 0
 }
 
 // AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
-func (s *Scenario) AssumedDisk() units.Bytes { return s.dirs.newDisk }
+func (s *Scenario) AssumedDisk() units.Bytes { return s.Input.dirs.newDisk }
 
 // EmptiedDirs returns the log directories with listed replicas that a change removes.
 func (s *Scenario) EmptiedDirs() []string {
-	if !s.dirs.isChange {
+	if !s.Input.dirs.isChange {
 		return nil
 	}
 	return cluster.EmptiedDirs(s.mergeAll(false).Description)
 }
 
 // KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.
-func (s *Scenario) KeepsDisks() bool { return s.dirs.kept != nil }
+func (s *Scenario) KeepsDisks() bool { return s.Input.dirs.kept != nil }

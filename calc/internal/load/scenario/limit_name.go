@@ -17,17 +17,17 @@ func limitReading(p core.Pair) string {
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
 func (s *Scenario) LimitReading() string {
-	written := []core.Pair{s.words.limit}
-	if s.link != nil {
-		for _, t := range s.link.topics {
+	written := []core.Pair{s.Input.words.limit}
+	if s.Input.link != nil {
+		for _, t := range s.Input.link.topics {
 			written = append(written, writtenNames(t)...)
 		}
 	}
 	for _, p := range written {
-		if p.Key == "" || p.Value != valueOf(s.Settings, link.MaxUsage) { // it has been replaced since
+		if p.Key == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
 			continue
 		}
-		if r, _ := notation.Read(p.Key, p.Value); p == s.words.limit || notation.MayMeanToday(p.Key, r.Key) {
+		if r, _ := notation.Read(p.Key, p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Key, r.Key) {
 			return limitReading(p)
 		}
 	}

@@ -19,10 +19,10 @@ import (
 // says whose partition that is.
 func (s *Scenario) readBareListing() *estimate.Cluster {
 	isListing := func(f inventory.File) bool { return f.Format == kafkaconf.FormatListing && f.Segments }
-	if s.filesListTopics() || s.Document != nil || !slices.ContainsFunc(s.Inventory.Files, isListing) {
+	if s.Input.filesListTopics() || s.Input.Document != nil || !slices.ContainsFunc(s.Input.Inventory.Files, isListing) {
 		return nil
 	}
-	o, err := s.Split().Scan(nil, ReadOptions(s.Settings), s.Read, false)
+	o, err := s.Split().Scan(nil, ReadOptions(s.Input.Settings), s.Input.Read, false)
 	if err != nil || len(o.Cluster.Topics) != 1 || o.Cluster.Topics[0].Name != observe.UnnamedTopic {
 		return nil // the question reports the file
 	}
@@ -56,11 +56,11 @@ func logsOf(t *snapshot.Topic) (logs []snapshot.Log) {
 // listedLogs returns the replicas of a topic if a listing shows them, and no file shows that their retention differs from the
 // settings. Otherwise the settings are a change to try, and a scan judges the logs by those of the files.
 func (s *Scenario) listedLogs(t *Topic) []snapshot.Log {
-	if c := s.bareListing(); c != nil && !(s.Inventory.HasBroker && t.Specifies("retention.ms")) {
+	if c := s.bareListing(); c != nil && !(s.Input.Inventory.HasBroker && t.Specifies("retention.ms")) {
 		return logsOf(&c.Topics[0])
 	}
-	c := cluster.Observed(s.Inventory)
-	if c == nil || c.Topic(t.Name) == nil || t.Read != nil || s.Inventory.HasBroker {
+	c := cluster.Observed(s.Input.Inventory)
+	if c == nil || c.Topic(t.Name) == nil || t.Read != nil || s.Input.Inventory.HasBroker {
 		return nil
 	}
 	return logsOf(c.Topic(t.Name))

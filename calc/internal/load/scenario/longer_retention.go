@@ -20,7 +20,7 @@ func (in *Input) withoutEndOfLongerRetention(today *Scenario, changes []core.Pai
 		return isDuration(p) && loadsIn(changes) == nil || isRestore(p) && p.Value != Never
 	}
 	i := slices.IndexFunc(changes, isEnd)
-	if i < 0 || today.base != nil || today.plan != nil { // an earlier change may have a load or a cut
+	if i < 0 || today.base != nil || today.Input.plan != nil { // an earlier change may have a load or a cut
 		return changes
 	}
 	raised, old, isLonger := today.onlyLonger(changes)

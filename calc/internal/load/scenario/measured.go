@@ -35,7 +35,7 @@ func (v byView[T]) of(oneTopic bool) T {
 // measuredSizes returns what the scenario's measured sizes say, by topic. With oneTopic, topic settings without a name apply
 // to the selected topic alone.
 func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
-	if s.base != nil && !setsSize(s.changes) {
+	if s.base != nil && !setsSize(s.Input.changes) {
 		return s.base.measuredSizes(oneTopic)
 	}
 	return s.sizes.of(oneTopic)
@@ -57,7 +57,7 @@ func (s *Scenario) HasMeasuredSizes() bool {
 	inTable := func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return slices.Contains(cluster.SizeKeys, v.Key) })
 	}
-	return len(s.Inventory.Sizes) > 0 || setsSize(s.Settings) || slices.ContainsFunc(s.Inventory.Topics, inTable)
+	return len(s.Input.Inventory.Sizes) > 0 || setsSize(s.Input.Settings) || slices.ContainsFunc(s.Input.Inventory.Topics, inTable)
 }
 
 // HasThroughput reports whether the topic's throughput is specified or inferred.

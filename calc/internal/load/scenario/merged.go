@@ -13,7 +13,7 @@ import (
 
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
-	if s.merged[0] == nil || s.filed.IsLent() { // [Load], a caller of [Scenario.EditInPlace] or another program may still change it
+	if s.merged[0] == nil || s.Input.filed.IsLent() { // [Load], a caller of [Scenario.EditInPlace] or another program may still change it
 		return s.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
 	}
 	return s.withWarnings(s.merged.of(oneTopic)())
@@ -25,16 +25,16 @@ func (s *Scenario) inputOfAll(oneTopic bool) (cluster.Input, cluster.Options) {
 	if oneTopic {
 		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
 	}
-	if !oneTopic || !s.KafkaDefaults {
+	if !oneTopic || !s.Input.KafkaDefaults {
 		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
 	}
-	return s.inputOf(without(s.Settings, func(p core.Pair) bool { return isServiceOption(p.Key) }), o)
+	return s.inputOf(without(s.Input.Settings, func(p core.Pair) bool { return isServiceOption(p.Key) }), o)
 }
 
 // mergeOrTake is [Scenario.merge] for settings without the goals. It takes the result of [Scenario.mergeAll] if that has the same arguments.
 func (s *Scenario) mergeOrTake(settings []core.Pair, o cluster.Options) *cluster.Merged {
-	hasService := s.ServiceID != "" || s.Inventory.Service != ""
-	if !hasService && reflect.ValueOf(o).IsZero() && slices.Equal(settings, withoutGoals(s.Settings)) {
+	hasService := s.Input.ServiceID != "" || s.Input.Inventory.Service != ""
+	if !hasService && reflect.ValueOf(o).IsZero() && slices.Equal(settings, withoutGoals(s.Input.Settings)) {
 		return s.mergeAll(false)
 	}
 	return s.merge(settings, o)
@@ -42,8 +42,8 @@ func (s *Scenario) mergeOrTake(settings []core.Pair, o cluster.Options) *cluster
 
 // EditInPlace prepares a scenario for a caller that changes its settings or its inventory. It then keeps no merge, which would be outdated.
 func (s *Scenario) EditInPlace() {
-	s.filed, s.merged, s.identity = nil, byView[func() *cluster.Merged]{}, ""
+	s.Input.filed, s.merged, s.identity = nil, byView[func() *cluster.Merged]{}, ""
 }
 
 // Filed returns the merged files, which the scenario shares with its variants.
-func (s *Scenario) Filed() *cluster.Filed { return s.filed }
+func (s *Scenario) Filed() *cluster.Filed { return s.Input.filed }

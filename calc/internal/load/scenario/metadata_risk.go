@@ -123,8 +123,8 @@ func (s *Scenario) mayBeTiered() bool {
 	turnsOn := func(setting inventory.Setting) bool {
 		return setting.Key == key && strings.EqualFold(setting.Value, "true")
 	}
-	described := s.link != nil && s.link.options.Get(link.TieredTopics) != "" || s.Defaults != nil || s.hasDescription()
-	return described || s.Given(key) != nil || slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool {
+	described := s.Input.link != nil && s.Input.link.options.Get(link.TieredTopics) != "" || s.Input.Defaults != nil || s.hasDescription()
+	return described || s.Given(key) != nil || slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, turnsOn)
 	})
 }
@@ -132,10 +132,10 @@ func (s *Scenario) mayBeTiered() bool {
 // withNamedSettings returns the scenario in which the settings for the selected topic have its name, because the check would
 // apply them to all topics.
 func (s *Scenario) withNamedSettings() *Scenario {
-	if !slices.ContainsFunc(s.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == s.Selected && t.Name != "" }) {
+	if !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == s.Input.Selected && t.Name != "" }) {
 		return s
 	}
-	return s.ForTopic(s.Selected)
+	return s.ForTopic(s.Input.Selected)
 }
 
 // limitsMetadata reports whether any setting may limit the metadata topic. By default, none does.

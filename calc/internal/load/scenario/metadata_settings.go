@@ -15,15 +15,15 @@ const metadataScope = core.MetadataTopicName + ":"
 
 // MetadataSettings returns the configs that the user has specified for __remote_log_metadata, without its name.
 func (s *Scenario) MetadataSettings() (own link.Pairs) {
-	for _, p := range s.Settings {
+	for _, p := range s.Input.Settings {
 		if key, named := strings.CutPrefix(p.Key, metadataScope); named {
 			own = own.With(key, p.Value)
 		}
 	}
-	if s.link == nil {
+	if s.Input.link == nil {
 		return own
 	}
-	for _, row := range link.TieredList.Parse(s.link.options.Get(link.TieredTopics)) {
+	for _, row := range link.TieredList.Parse(s.Input.link.options.Get(link.TieredTopics)) {
 		if strings.TrimSpace(row[link.NameColumn]) == core.MetadataTopicName {
 			own = link.Override(own, link.TieredList.Settings(row))
 		}
@@ -33,11 +33,11 @@ func (s *Scenario) MetadataSettings() (own link.Pairs) {
 
 // hasMetadataProperty reports whether [effect.MetadataRetention] is from a broker's file. A typed one stands for the topic's own value.
 func (s *Scenario) hasMetadataProperty() bool {
-	if s.link != nil && s.Document == nil {
-		return s.link.options.Lists(link.Inherited, effect.MetadataRetention)
+	if s.Input.link != nil && s.Input.Document == nil {
+		return s.Input.link.options.Lists(link.Inherited, effect.MetadataRetention)
 	}
 	isProperty := func(b inventory.Setting) bool { return b.Key == effect.MetadataRetention }
-	return !names.HasKey(s.Settings, effect.MetadataRetention) && slices.ContainsFunc(s.Inventory.Broker, isProperty)
+	return !names.HasKey(s.Input.Settings, effect.MetadataRetention) && slices.ContainsFunc(s.Input.Inventory.Broker, isProperty)
 }
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.

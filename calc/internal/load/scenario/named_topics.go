@@ -148,17 +148,17 @@ func (in *Input) TypedTopics() []string {
 // partitions to ask about: "partitions=5 log.dirs=/a,/b new:partitions=1" asks which log directory gets the new one. Without
 // such a pair of topics, all are new if there is not even a size or a retention to ask about.
 func (s *Scenario) WithNewTopics() *Scenario {
-	if !s.typedTopics.hasUnnamed && s.hasOnlyCounts() {
-		names := s.Topics
+	if !s.Input.typedTopics.hasUnnamed && s.hasOnlyCounts() {
+		names := s.Input.Topics
 		if names == nil {
 			names = []string{cluster.DefaultTopic}
 		}
 		return s.Edited(func(in *Input) { in.createdLater = names })
 	}
-	hasData := s.Series != nil || slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
+	hasData := s.Input.Series != nil || slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool {
 		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
 	})
-	if !s.typedTopics.hasUnnamed || s.typedTopics.inferredFrom != nil || hasData || s.AddDir != "" || s.Given("survive", "placement") != nil {
+	if !s.Input.typedTopics.hasUnnamed || s.Input.typedTopics.inferredFrom != nil || hasData || s.Input.AddDir != "" || s.Given("survive", "placement") != nil {
 		return s
 	}
 	return s.Edited(func(in *Input) { in.createdLater = in.typedTopics.names })
@@ -168,8 +168,8 @@ func (s *Scenario) WithNewTopics() *Scenario {
 func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
 	isOther := func(p core.Pair) bool { return !slices.Contains(counts, names.WithoutTopic(p.Key)) }
-	isTyped := len(s.Files) == 0 && s.Series == nil && s.Document == nil && s.link == nil && s.AddDir == ""
-	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Settings, isOther) && s.PathsWithoutSizes() == nil
+	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && s.Input.Document == nil && s.Input.link == nil && s.Input.AddDir == ""
+	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.PathsWithoutSizes() == nil
 }
 
 // InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.
@@ -177,13 +177,13 @@ func (in *Input) InferredFrom() []core.Pair { return in.typedTopics.inferredFrom
 
 // WithoutInferredTopic returns the scenario without the topic of [Input.InferredFrom], which no export may create.
 func (s *Scenario) WithoutInferredTopic() *Scenario {
-	if s.typedTopics.inferredFrom == nil {
+	if s.Input.typedTopics.inferredFrom == nil {
 		return s
 	}
 	return s.Edited(func(in *Input) {
 		in.Topics = without(in.Topics, func(name string) bool { return name == cluster.DefaultTopic })
 		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = false, nil
-		for _, p := range s.typedTopics.inferredFrom {
+		for _, p := range s.Input.typedTopics.inferredFrom {
 			in.warn("%s applies to no exported topic, because each has its own value", p.Key)
 		}
 	})
@@ -192,11 +192,11 @@ func (s *Scenario) WithoutInferredTopic() *Scenario {
 // withTypedRetention returns the scenario with a topic for a retention that every named topic overrides. The next topic gets that
 // default, and its remote segments are orphaned if the metadata is deleted sooner.
 func (s *Scenario) withTypedRetention() *Scenario {
-	typed := s.typedTopics
-	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Topics, cluster.DefaultTopic) {
+	typed := s.Input.typedTopics
+	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Input.Topics, cluster.DefaultTopic) {
 		return s
 	}
-	left := without(overriddenByAll(s.Settings, s.Topics), func(p core.Pair) bool { return !isRetention(figureOf(p.Key)) })
+	left := without(overriddenByAll(s.Input.Settings, s.Input.Topics), func(p core.Pair) bool { return !isRetention(figureOf(p.Key)) })
 	if len(left) == 0 {
 		return s
 	}

@@ -26,8 +26,8 @@ func (n Named) Any() bool { return len(n.Set)+len(n.New)+len(n.Repeated) > 0 }
 // NamedFor returns the topics for which the new side of a comparison sets the value that a question solves for.
 func (s *Scenario) NamedFor(target string) (n Named) {
 	keys := solvedKeys[target]
-	_, hasFactorOfAll := s.factors[""]
-	if !s.IsCompared() || keys == nil || cluster.IsBrokerKey(target) || target == "throughput" && (hasFactorOfAll || s.solvesFactor) {
+	_, hasFactorOfAll := s.Input.factors[""]
+	if !s.Input.IsCompared() || keys == nil || cluster.IsBrokerKey(target) || target == "throughput" && (hasFactorOfAll || s.Input.solvesFactor) {
 		return n
 	}
 	delta := cluster.DeltaOf(s.mergeAll(false).Description)
@@ -36,12 +36,12 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	isOther := func(p core.Pair) bool { return !slices.Contains(keys, figureOf(names.WithoutTopic(p.Key))) }
 	// A plan repeats its values for all topics in each row.
-	forAll := without(s.forAll, func(p core.Pair) bool { return isOther(p) || HasValue(s.comparison.scenario.forAll, p) })
+	forAll := without(s.Input.forAll, func(p core.Pair) bool { return isOther(p) || HasValue(s.Input.comparison.scenario.Input.forAll, p) })
 	hasOwn := map[string]bool{}
-	for _, p := range without(slices.Concat(s.changes, s.SettingsSince(s.comparison.scenario)), isOther) {
+	for _, p := range without(slices.Concat(s.Input.changes, s.SettingsSince(s.Input.comparison.scenario)), isOther) {
 		if key := names.WithoutTopic(p.Key); key == p.Key {
 			forAll = append(forAll, p)
-		} else if !slices.Contains(s.forAll, core.Pair{Key: key, Value: p.Value}) {
+		} else if !slices.Contains(s.Input.forAll, core.Pair{Key: key, Value: p.Value}) {
 			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true
 		}
 	}
@@ -51,7 +51,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 				if hasOwn[t.Name] || !reachesTopic(p, t, target) {
 					return false
 				}
-				return t.Was == nil && !HasValue(s.comparison.scenario.Settings, p) || t.Was != nil && changesValue(t, target)
+				return t.Was == nil && !HasValue(s.Input.comparison.scenario.Input.Settings, p) || t.Was != nil && changesValue(t, target)
 			})
 		})
 	}

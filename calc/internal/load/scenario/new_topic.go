@@ -15,9 +15,9 @@ func (s *Scenario) mayDescribeNewTopic(measured []cluster.Topic) bool {
 	namesOne := func(p core.Pair) bool {
 		return names.HasTopic(p.Key) && slices.ContainsFunc(measured, func(t cluster.Topic) bool { return t.Name == names.TopicOf(p.Key) })
 	}
-	hasLoad := slices.ContainsFunc(s.Settings, func(p core.Pair) bool { return !names.HasTopic(p.Key) && notation.IsLoad(p) })
+	hasLoad := slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool { return !names.HasTopic(p.Key) && notation.IsLoad(p) })
 	if hasLoad {
-		return !slices.ContainsFunc(s.changes, namesOne)
+		return !slices.ContainsFunc(s.Input.changes, namesOne)
 	}
-	return s.changes == nil && !slices.ContainsFunc(s.Settings, namesOne)
+	return s.Input.changes == nil && !slices.ContainsFunc(s.Input.Settings, namesOne)
 }

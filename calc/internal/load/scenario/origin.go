@@ -85,27 +85,27 @@ func (t StatedTopic) With(origins ...Origin) link.Pairs {
 // StatedTopics returns the topics in the order of their creation, also those that a step creates. The error is as in
 // [Scenario.Cluster].
 func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err error) {
-	if s.link != nil {
-		added := without(s.added, func(name string) bool { return s.link.changed == nil || slices.Contains(s.Topics, name) })
-		for _, name := range without(slices.Concat(s.Topics, added), s.IsDiskUsage) {
+	if s.Input.link != nil {
+		added := without(s.Input.added, func(name string) bool { return s.Input.link.changed == nil || slices.Contains(s.Input.Topics, name) })
+		for _, name := range without(slices.Concat(s.Input.Topics, added), s.Input.IsDiskUsage) {
 			topics = append(topics, s.LinkTopic(name))
 		}
-		return topics, s.Warnings, nil
+		return topics, s.Input.Warnings, nil
 	}
 	s = s.WithoutInferredTopic()
-	if cluster.IsCreatedByKafka(s.Selected) { // it is named, so the settings for all topics are meant for it
+	if cluster.IsCreatedByKafka(s.Input.Selected) { // it is named, so the settings for all topics are meant for it
 		s = s.Edited(func(in *Input) { in.Settings = givenTo(in.Settings, cluster.AltersTopic, in.Selected) })
 	}
 	c, err := s.cluster(false, nil, cluster.Options{})
 	if err != nil {
 		return nil, c.Warnings, err
 	}
-	c.Topics = withCreated(c.Description)
+	c.Description.Topics = withCreated(c.Description)
 	runs, read := map[string]bool{}, map[string]inventory.Topic{}
-	for _, t := range s.Inventory.Topics {
+	for _, t := range s.Input.Inventory.Topics {
 		runs[t.Name], read[t.Name] = t.Live, t
 	}
-	for _, size := range s.Inventory.Sizes {
+	for _, size := range s.Input.Inventory.Sizes {
 		runs[size.Topic] = true
 	}
 	l := LinkOf(c.Description)
@@ -122,7 +122,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	shared = without(shared, func(p core.Pair) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
-		if s.IsDiskUsage(t.Name) {
+		if s.Input.IsDiskUsage(t.Name) {
 			continue
 		}
 		if assumed[t.Name] > 0 {
@@ -142,8 +142,8 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 
 // OnCluster returns a plan with the files of the cluster that it is to run on. They then say which of its topics exist.
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
-	own := slices.Clip(s.Topics)
-	if s.Document != nil && len(s.Files) > 0 {
+	own := slices.Clip(s.Input.Topics)
+	if s.Input.Document != nil && len(s.Input.Files) > 0 {
 		for _, t := range withCreated(s.mergeAll(false).Description) {
 			if cluster.IsUserTopic(&t) && !slices.Contains(own, t.Name) {
 				own = append(own, t.Name)
@@ -152,7 +152,7 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	}
 	return s.Edited(func(in *Input) {
 		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
-		if len(own) == 1 || len(own) > 1 && s.Document != nil { // settings without a name must not reach the cluster's other topics
+		if len(own) == 1 || len(own) > 1 && s.Input.Document != nil { // settings without a name must not reach the cluster's other topics
 			in.Settings = givenTo(in.Settings, isTopicSetting, own...)
 		}
 	})
@@ -161,14 +161,14 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
 // that exist, even if a plan has fewer.
 func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
-	if count != nil && len(link.Pairs(s.Settings).Only(key, t.Name+":"+key)) == 0 {
+	if count != nil && len(link.Pairs(s.Input.Settings).Only(key, t.Name+":"+key)) == 0 {
 		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
 	}
 }
 
 // LinkTopic returns a topic of a scenario that is from a link.
 func (s *Scenario) LinkTopic(name string) StatedTopic {
-	rows := cmp.Or(s.link.changed, s.link)
+	rows := cmp.Or(s.Input.link.changed, s.Input.link)
 	_, shared := link.SplitSettings(rows.settings)
 	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared, Today: s.Today(name)}
 }

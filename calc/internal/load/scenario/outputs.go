@@ -21,16 +21,16 @@ import (
 
 // Split returns the scenario's files with each paste split into its outputs.
 func (s *Scenario) Split() *observe.Files {
-	sources := cluster.Sources(s.Files)
-	if s.split != nil && s.split.AreOf(sources) {
-		return s.split
+	sources := cluster.Sources(s.Input.Files)
+	if s.Input.split != nil && s.Input.split.AreOf(sources) {
+		return s.Input.split
 	}
-	return observe.Split(sources, s.Brokers)
+	return observe.Split(sources, s.Input.Brokers)
 }
 
 // hasDescription reports whether a file describes a cluster. The inventory has the others, with an entry for each output.
 func (s *Scenario) hasDescription() bool {
-	return slices.ContainsFunc(s.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+	return slices.ContainsFunc(s.Input.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
 }
 
 // InFile names some lines, or else their file. Standard input and pasted text need no name.
@@ -68,14 +68,14 @@ func GapOfReplaced(where, disk string, used, size units.Bytes) gap.Gap {
 // replacedLevels returns a gap for each replaced output in which a log directory of a description is above the usage limit.
 func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 	var places []inventory.Place
-	for _, n := range s.Inventory.Warnings {
+	for _, n := range s.Input.Inventory.Warnings {
 		if n.Kind != kafkaconf.EarlierUsage || slices.Contains(places, n.Place) {
 			continue
 		}
 		id, dir := newer.ParseDir(n.Subject)
 		size := sizeOfDir(d, id, dir)
 		var now units.Bytes
-		for _, replica := range s.Inventory.Sizes {
+		for _, replica := range s.Input.Inventory.Sizes {
 			if size > 0 && replica.Broker != nil && *replica.Broker == id && replica.Dir == dir {
 				now += replica.Bytes
 			}

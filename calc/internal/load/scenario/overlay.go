@@ -16,7 +16,7 @@ const useBefore = `to compare two versions of the files, run "partsize compare N
 
 // Overlay is a scenario that adds files to a baseline.
 type Overlay struct {
-	*Scenario
+	Scenario *Scenario
 	// Kept says what the baseline's files have and the added ones lack, if they may be a new version and not a patch.
 	Kept    []string
 	Removed []string // warnings about the settings that a new declaration removes
@@ -26,13 +26,13 @@ type Overlay struct {
 // nil. A format without patches declares a whole topic, so the settings that such an added file lacks are removed.
 func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay {
 	o, inBaseline := &Overlay{Scenario: s}, map[string]bool{}
-	for _, f := range baseline.Inventory.Files {
+	for _, f := range baseline.Input.Inventory.Files {
 		inBaseline[f.Name] = true
 	}
-	old := DeclaredIn(baseline.Inventory.Files)
-	added := DeclaredIn(without(s.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
+	old := DeclaredIn(baseline.Input.Inventory.Files)
+	added := DeclaredIn(without(s.Input.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
 	if len(added.Broker) > 0 {
-		o.keep("the broker configuration", s.missingKeys(baseline.Inventory.Broker, added.Broker))
+		o.keep("the broker configuration", s.missingKeys(baseline.Input.Inventory.Broker, added.Broker))
 	}
 	o.Kept = append(o.Kept, s.KeptPools(baseline)...)
 	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
@@ -54,11 +54,11 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 
 // KeptPools has a sentence for each node pool that stays beside a new one, although the files that s adds to a baseline lack it.
 func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
-	if len(s.Inventory.Pools) <= len(baseline.Inventory.Pools) {
+	if len(s.Input.Inventory.Pools) <= len(baseline.Input.Inventory.Pools) {
 		return nil
 	}
-	for _, p := range baseline.Inventory.Pools {
-		if slices.ContainsFunc(s.Inventory.Pools, func(now inventory.Pool) bool { return now.Name == p.Name && now.File == p.File }) {
+	for _, p := range baseline.Input.Inventory.Pools {
+		if slices.ContainsFunc(s.Input.Inventory.Pools, func(now inventory.Pool) bool { return now.Name == p.Name && now.File == p.File }) {
 			kept = append(kept, fmt.Sprintf("the added files lack node pool %s, so its brokers stay; %s", core.Printable(p.Name), useBefore))
 		}
 	}
@@ -69,7 +69,7 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := core.SettingOf(v.Key)
-		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !names.HasKey(s.Settings, v.Key, row.Key) {
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !names.HasKey(s.Input.Settings, v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}
@@ -84,8 +84,8 @@ func (o *Overlay) keep(subject string, keys []string) {
 
 // remove removes the settings of a topic that have one of the keys and are from the old file. Those from other files stay.
 func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
-	o.Scenario = o.editing()
-	t := &o.Inventory.Topics[slices.IndexFunc(o.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
+	o.Scenario = o.Scenario.editing()
+	t := &o.Scenario.Input.Inventory.Topics[slices.IndexFunc(o.Scenario.Input.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
 	var removed []string
 	t.Settings = without(t.Settings, func(v inventory.Setting) bool {
 		if v.File == oldFile && slices.Contains(keys, v.Key) {
@@ -93,7 +93,7 @@ func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 		}
 		return slices.Contains(removed, v.Key)
 	})
-	o.Inventory.Warnings = without(o.Inventory.Warnings, func(n inventory.Notice) bool { // they say that the old value is used
+	o.Scenario.Input.Inventory.Warnings = without(o.Scenario.Input.Inventory.Warnings, func(n inventory.Notice) bool { // they say that the old value is used
 		return n.Kind == kafkaconf.Override && n.Subject == topic && slices.Contains(removed, n.Key)
 	})
 	if removed != nil {

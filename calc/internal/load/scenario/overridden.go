@@ -79,7 +79,7 @@ func replaces(own, shared core.Pair) bool {
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
-	unreached := without(s.Settings, func(p core.Pair) bool { // of the broker configs that topics inherit
+	unreached := without(s.Input.Settings, func(p core.Pair) bool { // of the broker configs that topics inherit
 		_, synonym, _ := core.SettingOf(p.Key)
 		return synonym == nil
 	})
@@ -92,15 +92,15 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 			})
 		}
 	}
-	left := overriddenByAll(s.Settings, topics)
+	left := overriddenByAll(s.Input.Settings, topics)
 	if topics != nil {
 		left = append(left, without(unreached, func(p core.Pair) bool { return slices.Contains(left, p) })...)
 	}
 	if o.Selected >= 0 {
-		left = append(left, without(overriddenByAll(s.Settings, []string{o.Topics[o.Selected].Name}), func(p core.Pair) bool { return !s.isOfSelected(p.Key) })...)
+		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p core.Pair) bool { return !s.Input.isOfSelected(p.Key) })...)
 	}
 	for _, p := range left {
-		if !slices.Contains(s.arguments, p) { // the rows of a plan repeat it
+		if !slices.Contains(s.Input.arguments, p) { // the rows of a plan repeat it
 			keys = append(keys, p.Key)
 		}
 	}
@@ -130,11 +130,11 @@ func (in *Input) isOfSelected(key string) bool {
 
 // LeftOut returns the topics that a throughput without a name does not reach in a question about one, and that have no data.
 func (s *Scenario) LeftOut(o Omissions) (topics []string) {
-	if o.Selected < 0 || !names.HasKey(s.Settings, "topic.produce", "produce") {
+	if o.Selected < 0 || !names.HasKey(s.Input.Settings, "topic.produce", "produce") {
 		return nil
 	}
-	for i := range o.Topics {
-		if t := &o.Topics[i]; cluster.IsUserTopic(t) && !t.HasThroughput() && t.Present == nil {
+	for i := range o.Description.Topics {
+		if t := &o.Description.Topics[i]; cluster.IsUserTopic(t) && !t.HasThroughput() && t.Present == nil {
 			topics = append(topics, t.Name)
 		}
 	}
@@ -167,7 +167,7 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 			all = append(all, o)
 		}
 	}
-	return all, len(all) == len(changes) && s.Factors() == nil && len(s.Files) == len(today.Files)
+	return all, len(all) == len(changes) && s.Input.Factors() == nil && len(s.Input.Files) == len(today.Input.Files)
 }
 
 // overrideOf reports whether another key overrides a broker config for every topic that it is set for.
@@ -179,7 +179,7 @@ func (s *Scenario) overrideOf(p core.Pair) (o Override, isOverridden bool) {
 		value = ms.Text()
 	}
 	instead := core.Pair{Key: names.WithTopic(topic, row.Key), Value: value}
-	d, only := s.Described(Plan{}), cmp.Or(topic, s.Selected)
+	d, only := s.Described(Plan{}), cmp.Or(topic, s.Input.Selected)
 	for _, t := range withCreated(d) {
 		if !cluster.IsUserTopic(&t) || only != "" && t.Name != only {
 			continue

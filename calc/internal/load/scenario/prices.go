@@ -55,16 +55,16 @@ const leastBrokerPrice = 15 * money.Scale
 
 // checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
 func (s *Scenario) checkPrices() {
-	mayHaveDisks := names.HasKey(s.Settings, goal.Price) || len(s.unreadable) > 0 // a refused price has its own error
-	if price := valueOf(s.Settings, goal.BrokerPrice); price != "" && !mayHaveDisks {
+	mayHaveDisks := names.HasKey(s.Input.Settings, goal.Price) || len(s.Input.unreadable) > 0 // a refused price has its own error
+	if price := valueOf(s.Input.Settings, goal.BrokerPrice); price != "" && !mayHaveDisks {
 		s.InvalidGoals = append(s.InvalidGoals, invalid(core.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
 	}
 	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice && s.Goals.Prices.Hourly == 0 {
-		typed := valueOf(s.Settings, goal.BrokerPrice)
-		s.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
+		typed := valueOf(s.Input.Settings, goal.BrokerPrice)
+		s.Input.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
 	}
-	if problem := secondCurrency(s.Settings, s.Settings); problem != nil {
+	if problem := secondCurrency(s.Input.Settings, s.Input.Settings); problem != nil {
 		s.InvalidGoals = append(s.InvalidGoals, problem)
 	}
 }

@@ -9,7 +9,7 @@ import (
 // RateOfEachTopic returns a throughput that was typed beside topics=N, and so counts for each of them. total is the setting that
 // they would share instead.
 func (s *Scenario) RateOfEachTopic() (typed, total core.Pair, found bool) {
-	if s.words.equalTopics == 0 {
+	if s.Input.words.equalTopics == 0 {
 		return typed, total, false
 	}
 	for _, p := range s.typed {

@@ -59,10 +59,10 @@ func (s *Scenario) Variant(name string, edit func(*Input)) *Scenario {
 
 // recognized gives a newly loaded side of today the identity of the last one with the same input, or else a new one.
 func (s *Scenario) recognized() *Scenario {
-	if !s.filed.IsKept() { // a Go program may edit the inventory
+	if !s.Input.filed.IsKept() { // a Go program may edit the inventory
 		return s
 	}
-	if len(s.Settings)+len(s.Inventory.Sizes) > mostRememberedValues {
+	if len(s.Input.Settings)+len(s.Input.Inventory.Sizes) > mostRememberedValues {
 		return s
 	}
 	own := s.values()
@@ -77,7 +77,7 @@ func (s *Scenario) recognized() *Scenario {
 // values returns a copy of a scenario without its caches, and without the functions that every request brings anew.
 func (s *Scenario) values() *Scenario {
 	own := *s
-	own.Read, own.Forecast, own.split, own.cache, own.filed = nil, nil, nil, nil, nil
+	own.Input.Read, own.Input.Forecast, own.Input.split, own.Input.cache, own.Input.filed = nil, nil, nil, nil, nil
 	own.merges, own.today, own.bareListing = merges{}, nil, nil
 	return &own
 }
@@ -86,7 +86,7 @@ func (s *Scenario) values() *Scenario {
 func (s *Scenario) hasValuesOf(known *Scenario) bool {
 	other := *known
 	other.identity = s.identity
-	hasSameFiles := len(s.Files) == 0 || s.Inventory == other.Inventory
+	hasSameFiles := len(s.Input.Files) == 0 || s.Input.Inventory == other.Input.Inventory
 	return hasSameFiles && reflect.DeepEqual(s, &other)
 }
 

@@ -33,13 +33,13 @@ func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 // ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
 // the brokers' default.
 func (s *Scenario) ReplacedRetentions() (topics []string) {
-	typed := core.Pair{Key: "retention.ms", Value: valueOf(s.Settings, "retention.ms")}
+	typed := core.Pair{Key: "retention.ms", Value: valueOf(s.Input.Settings, "retention.ms")}
 	wanted, err := units.ParseMillis(typed.Value)
-	if err != nil || len(s.Inventory.Sizes) == 0 {
+	if err != nil || len(s.Input.Inventory.Sizes) == 0 {
 		return nil
 	}
-	for i := range s.Inventory.Topics {
-		t := &s.Inventory.Topics[i]
+	for i := range s.Input.Inventory.Topics {
+		t := &s.Input.Inventory.Topics[i]
 		if value, _ := valueInFile(t, typed.Key); value != "" && value != strconv.FormatInt(int64(wanted), 10) {
 			topics = append(topics, t.Name)
 		}

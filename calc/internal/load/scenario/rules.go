@@ -23,20 +23,20 @@ func (in Input) Rules() cluster.Rules {
 
 // WithRules returns the scenario with changed rules.
 func (s *Scenario) WithRules(edit func(*cluster.Rules)) *Scenario {
-	rules := s.Rules()
+	rules := s.Input.Rules()
 	edit(&rules)
 	return s.Edited(func(in *Input) { in.rules = &rules })
 }
 
 // Solving returns the scenario for a question that chooses the disks, the brokers or the load.
 func (s *Scenario) Solving() *Scenario {
-	if s.Rules().Solving {
+	if s.Input.Rules().Solving {
 		return s
 	}
 	return s.WithRules(func(r *cluster.Rules) {
 		r.Solving = true
 		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir) // older links spread their topics only in such a question
-		if s.Document != nil && s.Document.Cluster.Get("spread") == "brokers" {
+		if s.Input.Document != nil && s.Input.Document.Cluster.Get("spread") == "brokers" {
 			r.Partitions = cluster.OnePerBroker
 		}
 	})
@@ -76,13 +76,13 @@ func rulesOfPlan(d planfile.Document) *cluster.Rules {
 // addRules completes the options of a merge.
 func (s *Scenario) addRules(o *cluster.Options) {
 	like := o.Like
-	o.Rules = s.Rules()
+	o.Rules = s.Input.Rules()
 	o.Survive = s.Goals.OfDisks().Survive
 	if like.Partitions != nil {
 		o.Like = like
 	} else if o.Select != nil { // a question about one topic
-		o.NeedsDisk = s.Document == nil && s.link == nil && o.Like.Partitions == nil // a comparison has made its choices
-		o.AsEntered = o.AsEntered || s.KafkaDefaults
+		o.NeedsDisk = s.Input.Document == nil && s.Input.link == nil && o.Like.Partitions == nil // a comparison has made its choices
+		o.AsEntered = o.AsEntered || s.Input.KafkaDefaults
 	}
 	o.Shown = func(topic string) (core.Input, bool) {
 		today := s.Today(topic)
@@ -92,7 +92,7 @@ func (s *Scenario) addRules(o *cluster.Options) {
 
 // WhatIfHorizon returns the time for which a scan follows changed settings, or 0 if they are invalid.
 func (s *Scenario) WhatIfHorizon(settings []core.Pair) units.Millis {
-	return s.merge(settings, cluster.Options{ForScan: true}).Horizon
+	return s.merge(settings, cluster.Options{ForScan: true}).Description.Horizon
 }
 
 // CurrentInput is [cluster.CurrentInput] for the topic.
@@ -100,7 +100,7 @@ func (t *Topic) CurrentInput() core.Input {
 	if t.merged == nil {
 		return t.Input
 	}
-	return cluster.CurrentInput(t.merged.Description, &t.merged.Topics[t.merged.Selected])
+	return cluster.CurrentInput(t.merged.Description, &t.merged.Description.Topics[t.merged.Selected])
 }
 
 // Merged returns the topic in the description that it was selected from. Both are nil if it has none.
@@ -108,12 +108,12 @@ func (t *Topic) Merged() (*cluster.Description, *cluster.Topic) {
 	if t.merged == nil {
 		return nil, nil
 	}
-	return t.merged.Description, &t.merged.Topics[t.merged.Selected]
+	return t.merged.Description, &t.merged.Description.Topics[t.merged.Selected]
 }
 
 // WithSeries returns a description in which a topic has the series from a file, or nil if there is none.
 func (s *Scenario) WithSeries() *cluster.Description {
-	if s.Series == nil && len(s.Inventory.Series) == 0 {
+	if s.Input.Series == nil && len(s.Input.Inventory.Series) == 0 {
 		return nil
 	}
 	for _, selects := range []bool{false, true} { // only the selection may say whose series it is

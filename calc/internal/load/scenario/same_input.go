@@ -10,8 +10,8 @@ import (
 
 // isSameAs reports whether two scenarios have the same files and settings, in any spelling. Links and plans have further values, and never are.
 func (s *Scenario) isSameAs(other *Scenario) bool {
-	isStored := s.link != nil || other.link != nil || s.Document != nil || other.Document != nil
+	isStored := s.Input.link != nil || other.Input.link != nil || s.Input.Document != nil || other.Input.Document != nil
 	isSameFile := func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }
-	return !isStored && s.AddDir == other.AddDir && s.Series == other.Series && maps.Equal(s.factors, other.factors) &&
-		len(s.SettingsSince(other))+len(other.SettingsSince(s)) == 0 && (s.FilesChangeNoSize || slices.EqualFunc(s.Files, other.Files, isSameFile))
+	return !isStored && s.Input.AddDir == other.Input.AddDir && s.Input.Series == other.Input.Series && maps.Equal(s.Input.factors, other.Input.factors) &&
+		len(s.SettingsSince(other))+len(other.SettingsSince(s)) == 0 && (s.Input.FilesChangeNoSize || slices.EqualFunc(s.Input.Files, other.Input.Files, isSameFile))
 }

@@ -30,8 +30,8 @@ func (s *Scenario) todayOn(service *provider.Service, before *Scenario) func() *
 // statedToday returns the baseline of a change, or else the settings that the user has typed beside a used space or a growth. It is nil
 // if the input has neither.
 func (s *Scenario) statedToday() *Scenario {
-	if s.IsCompared() {
-		return s.comparison.scenario
+	if s.Input.IsCompared() {
+		return s.Input.comparison.scenario
 	}
 	if before, _ := s.PlannedChange(); before != nil {
 		return before
@@ -40,8 +40,8 @@ func (s *Scenario) statedToday() *Scenario {
 	for first.base != nil { // the others try a fix
 		first = first.base
 	}
-	isMeasured := first.DiskUsed() != "" || first.Goals.Growth > 0
-	if !isMeasured || len(first.Files) > 0 || first.Given(cluster.MeasuredRetention) != nil {
+	isMeasured := first.Input.DiskUsed() != "" || first.Goals.Growth > 0
+	if !isMeasured || len(first.Input.Files) > 0 || first.Given(cluster.MeasuredRetention) != nil {
 		return nil
 	}
 	return first

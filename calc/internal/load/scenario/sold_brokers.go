@@ -39,7 +39,7 @@ func (s *Scenario) ChoosesBrokers() bool {
 // OffersMoreBrokers reports whether a fix may add brokers. With a total storage, they would add no space. The scenario may be nil.
 func (s *Scenario) OffersMoreBrokers() bool {
 	_, changes := s.saleOf("brokers")
-	return s == nil || s.Offer() == nil || changes && s.SharedDisk() == ""
+	return s == nil || s.Offer() == nil || changes && s.Input.SharedDisk() == ""
 }
 
 // OffersBrokers reports whether a fix may have some number of brokers. The scenario may be nil.

@@ -15,9 +15,9 @@ import (
 
 // startingSize returns that volume, unless the user has entered today's size or chosen another service.
 func (s *Scenario) startingSize() (_ inventory.Volume, mayHaveGrown bool) {
-	inv := s.Inventory
+	inv := s.Input.Inventory
 	volume, isDeclared := inv.SmallestVolume()
-	if !isDeclared || names.HasKey(s.Settings, "disk") || s.ServiceID != "" && s.ServiceID != inv.Service {
+	if !isDeclared || names.HasKey(s.Input.Settings, "disk") || s.Input.ServiceID != "" && s.Input.ServiceID != inv.Service {
 		return volume, false
 	}
 	return volume, slices.ContainsFunc(inv.ServiceOptions, func(o inventory.Setting) bool {

@@ -14,12 +14,12 @@ import (
 
 // IsRunning reports whether the input has a measurement of a running cluster: a size, a used space or a growth.
 func (s *Scenario) IsRunning() bool {
-	return s.HasMeasuredSizes() || s.DiskUsed() != "" || s.Goals.Growth > 0
+	return s.HasMeasuredSizes() || s.Input.DiskUsed() != "" || s.Goals.Growth > 0
 }
 
 // StartsSteady reports whether the cluster is running, because it grows, and only its simulated steady state can stand for today's usage.
 func (s *Scenario) StartsSteady(d *cluster.Description) bool {
-	return s.Goals.Growth > 0 && s.DiskUsed() == "" && cluster.LacksSizes(d)
+	return s.Goals.Growth > 0 && s.Input.DiskUsed() == "" && cluster.LacksSizes(d)
 }
 
 // MayBeFillingUp reports whether such a cluster may not have reached that state: a disk grows by at least half of its writes.
@@ -44,12 +44,12 @@ func (s *Scenario) CountedGrowth(svc *Service, d *cluster.Description) usage.Dai
 
 // RunningOn returns the scenario as if it had been loaded with a service, whose zones and replicas decide what [UsedKey] stands for.
 func (s *Scenario) RunningOn(service string) *Scenario {
-	if s.ServiceID == service {
+	if s.Input.ServiceID == service {
 		return s
 	}
 	return s.Edited(func(in *Input) {
 		in.ServiceID = service
-		if s.plan == nil && s.comparison == nil && !slices.ContainsFunc(s.changes, func(p core.Pair) bool { return p.Key != "plan" }) {
+		if s.Input.plan == nil && s.Input.comparison == nil && !slices.ContainsFunc(s.Input.changes, func(p core.Pair) bool { return p.Key != "plan" }) {
 			in.unreadDiskUsed()
 		}
 	})

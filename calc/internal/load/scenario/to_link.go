@@ -30,24 +30,24 @@ type Link struct {
 // as in [Scenario.Cluster].
 func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	var declared, selected int
-	c, err := s.cluster(!s.KafkaDefaults, nil, cluster.Options{
+	c, err := s.cluster(!s.Input.KafkaDefaults, nil, cluster.Options{
 		AsEntered: true,
-		OfTopic:   func(key string) bool { return s.Selected != "" && link.IsTopicSetting(key) },
+		OfTopic:   func(key string) bool { return s.Input.Selected != "" && link.IsTopicSetting(key) },
 		Select: func(d *cluster.Description) int {
-			declared, selected = len(d.Topics), max(0, slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == s.Selected }))
+			declared, selected = len(d.Topics), max(0, slices.IndexFunc(d.Topics, func(t cluster.Topic) bool { return t.Name == s.Input.Selected }))
 			return min(selected, declared-1)
 		},
 	})
-	l, inv := LinkOf(c.Description), s.Inventory
-	if declared == 0 || len(c.Topics) == 1 && cluster.Unnamed(&c.Topics[0]) {
+	l, inv := LinkOf(c.Description), s.Input.Inventory
+	if declared == 0 || len(c.Description.Topics) == 1 && cluster.Unnamed(&c.Description.Topics[0]) {
 		l.Topics[0].Name = ""
 	}
-	if v := inv.Version; v != nil && !names.HasKey(s.Settings, "kafka.version") {
-		if version, _ := units.ParseVersion(v.Value); version == c.Version {
+	if v := inv.Version; v != nil && !names.HasKey(s.Input.Settings, "kafka.version") {
+		if version, _ := units.ParseVersion(v.Value); version == c.Description.Version {
 			l.Shared = l.Shared.With("kafka.version", v.Value) // as written: "3.6" does not name a patch release
 		}
 	}
-	if inv.Service != "" && s.KafkaDefaults && cmp.Or(s.ServiceID, inv.Service) == inv.Service {
+	if inv.Service != "" && s.Input.KafkaDefaults && cmp.Or(s.Input.ServiceID, inv.Service) == inv.Service {
 		l.Shared = slices.Insert(l.Shared, 0, core.Pair{Key: link.Service, Value: inv.Service}) // first, because a service resets the plan
 		for _, o := range inv.ServiceOptions {
 			l.Shared = l.Shared.With(o.Key, o.Value)
@@ -62,9 +62,9 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	if end := cluster.EndOfSeries(c.Description); end.At > 0 {
 		c.Warnings = append(c.Warnings, end.Text())
 	}
-	l.addOrigins(s, c.Topics[selected].Name)
+	l.addOrigins(s, c.Description.Topics[selected].Name)
 	if s.hasMetadataProperty() {
-		main := &l.Topics[max(0, slices.IndexFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == c.Topics[selected].Name }))]
+		main := &l.Topics[max(0, slices.IndexFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == c.Description.Topics[selected].Name }))]
 		main.Origins = main.Origins.Listing(link.Inherited, effect.MetadataRetention)
 	}
 	return l, c.Warnings, err
@@ -74,10 +74,10 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 // silently take their place.
 func (l *Link) addOrigins(s *Scenario, main string) {
 	read := map[string]*inventory.Topic{}
-	for i, t := range s.Inventory.Topics {
-		read[t.Name] = &s.Inventory.Topics[i]
+	for i, t := range s.Input.Inventory.Topics {
+		read[t.Name] = &s.Input.Inventory.Topics[i]
 	}
-	_, problems := s.Inventory.Review(inventory.Use{Overrides: s.Settings})
+	_, problems := s.Input.Inventory.Review(inventory.Use{Overrides: s.Input.Settings})
 	for i := range l.Topics {
 		t := &l.Topics[i]
 		for _, p := range problems {
@@ -94,7 +94,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		keys := map[kafkaconf.Origin][]string{}
 		for _, v := range read[t.Name].Settings {
-			typed := names.HasKey(s.Settings, t.Name+":"+v.Key) || names.HasKey(s.Settings, v.Key) && cmp.Or(s.Selected, t.Name) == t.Name
+			typed := names.HasKey(s.Input.Settings, t.Name+":"+v.Key) || names.HasKey(s.Input.Settings, v.Key) && cmp.Or(s.Input.Selected, t.Name) == t.Name
 			if !typed && (t.Name == main || t.Settings.Get(v.Key) != "") { // an export of the main topic needs them all
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}

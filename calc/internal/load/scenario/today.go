@@ -51,12 +51,12 @@ func (t *Today) Add(key, value string) {
 
 // Today returns what the files show of a topic. A link remembers that from the files that were pasted.
 func (s *Scenario) Today(topic string) Today {
-	if s.link == nil {
+	if s.Input.link == nil {
 		return s.today(topic)
 	}
-	t := s.link.topic(topic)
+	t := s.Input.link.topic(topic)
 	today := parseToday(t.Origins.Get(link.Today))
-	isUnnamed := t.Name == s.Selected && s.link.settings.Get("topic.name") == ""
+	isUnnamed := t.Name == s.Input.Selected && s.Input.link.settings.Get("topic.name") == ""
 	if today.Name != "" && today.Name != t.Name && !isUnnamed { // it has been renamed
 		return Today{}
 	}
@@ -145,10 +145,10 @@ func (t *Today) setCount(key string, n int64) {
 
 // RunningInventory returns the inventory without the topic configs that a plan has replaced. c is its running cluster.
 func (s *Scenario) RunningInventory(c *estimate.Cluster) *inventory.Inventory {
-	if len(s.Inventory.Files) < 2 {
-		return s.Inventory
+	if len(s.Input.Inventory.Files) < 2 {
+		return s.Input.Inventory
 	}
-	running := *s.Inventory
+	running := *s.Input.Inventory
 	running.Topics = slices.Clone(running.Topics)
 	for i, t := range running.Topics {
 		today := s.Today(t.Name)

@@ -14,8 +14,8 @@ import (
 
 // choose returns the index of the selected topic, or -1 if the input has none.
 func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
-	name := s.Selected
-	if name == "" && s.InferredFrom() != nil { // the named topics are its exceptions
+	name := s.Input.Selected
+	if name == "" && s.Input.InferredFrom() != nil { // the named topics are its exceptions
 		name = cluster.DefaultTopic
 	}
 	for i := range d.Topics {
@@ -33,7 +33,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	}
 	_, err := candidates.Topic(name)
 	switch {
-	case len(indexes) == 0 && (len(t.Arguments) > 0 || s.Inventory.Err() != nil): // the topic may be in a file that was not read
+	case len(indexes) == 0 && (len(t.Arguments) > 0 || s.Input.Inventory.Err() != nil): // the topic may be in a file that was not read
 	case err == nil:
 		t.requireSettings(s, d)
 	case name == "" && s.hasSettingsOf(d) && !s.declares(&d.Topics[indexes[0]]) && s.mayDescribeNewTopic(d.Topics): // a new topic among measured ones
@@ -63,23 +63,23 @@ func (s *Scenario) candidates(d *cluster.Description) []int {
 
 // declares reports whether the settings or the files describe a topic, and do not only measure it.
 func (s *Scenario) declares(topic *cluster.Topic) bool {
-	return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(s.Topics, topic.Name) ||
-		slices.ContainsFunc(s.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
+	return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(s.Input.Topics, topic.Name) ||
+		slices.ContainsFunc(s.Input.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
 }
 
 // hasSettingsOf reports whether the files contain settings that apply to a topic that they do not name.
 func (s *Scenario) hasSettingsOf(d *cluster.Description) bool {
-	inv := s.Inventory
+	inv := s.Input.Inventory
 	return inv.HasBroker || s.bareListing() != nil || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 ||
 		len(d.Settings)+len(d.Brokers) > 0 && s.hasDescription()
 }
 
 // requireSettings rejects files that contain neither a topic nor settings for one.
 func (t *Topic) requireSettings(s *Scenario, d *cluster.Description) {
-	if len(s.Inventory.Files) == 0 || s.hasSettingsOf(d) {
+	if len(s.Input.Inventory.Files) == 0 || s.hasSettingsOf(d) {
 		return
 	}
-	file := s.Inventory.Files[0].Name
+	file := s.Input.Inventory.Files[0].Name
 	t.badArgument("--config", file, "contains no broker or topic settings", fmt.Sprintf(`add a file with settings; "partsize read %s" shows what this one contains`, observe.FileOf(file)))
 }
 
@@ -87,19 +87,19 @@ func (t *Topic) requireSettings(s *Scenario, d *cluster.Description) {
 func (t *Topic) askForTopic(s *Scenario, name string, last *cluster.Topic, err error) {
 	const selectOne = "select a topic with --topic NAME"
 	switch {
-	case s.typedTopics.names != nil, len(s.Files) == 0 && s.words.equalTopics > 0:
+	case s.Input.typedTopics.names != nil, len(s.Input.Files) == 0 && s.Input.words.equalTopics > 0:
 		t.NoSelection = name == ""
-		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(without(s.Topics, s.IsDiskUsage))), selectOne)
-	case len(s.Files) == 0 && s.Document != nil:
+		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(without(s.Input.Topics, s.Input.IsDiskUsage))), selectOne)
+	case len(s.Input.Files) == 0 && s.Input.Document != nil:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, err.Error(), selectOne)
-	case len(s.Files) == 0:
+	case len(s.Input.Files) == 0:
 		t.badArgument("--topic", name, "no file was specified", "specify a file that contains the topic")
 	case last == nil:
 		t.badArgument("--topic", name, "the files contain no topics", "add a file that contains the topic, or remove --topic")
 	case name == "":
 		t.NoSelection = true
-		t.badArgument("--config", cmp.Or(last.Place.File, s.Files[0].Name), err.Error(), selectOne)
+		t.badArgument("--config", cmp.Or(last.Place.File, s.Input.Files[0].Name), err.Error(), selectOne)
 	default:
 		t.badArgument("--topic", name, err.Error(), selectOne)
 	}

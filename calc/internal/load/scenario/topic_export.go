@@ -61,7 +61,9 @@ func (t *Topic) assumedConfigs() (keys []string) {
 	return keys
 }
 
-func (t *Topic) isDescribed() bool { return t.merged.Topics[t.merged.Selected].Place.Path != "" }
+func (t *Topic) isDescribed() bool {
+	return t.merged.Description.Topics[t.merged.Selected].Place.Path != ""
+}
 
 func (t *Topic) hasSizes() bool {
 	return slices.ContainsFunc(t.merged.Inventory.Sizes, func(s inventory.Size) bool { return s.Topic == t.Name })

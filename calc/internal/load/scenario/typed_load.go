@@ -56,8 +56,8 @@ func restoreRates(d *cluster.Description, t *cluster.Topic, in *core.Input) {
 // restoreLoads gives the topics of a request the throughputs of a change. groups is as in [groupsOf].
 func restoreLoads(m *cluster.Merged, topics []provider.Topic, groups map[string]string) {
 	sources := map[string]*cluster.Topic{}
-	for i := range m.Topics {
-		t := &m.Topics[i]
+	for i := range m.Description.Topics {
+		t := &m.Description.Topics[i]
 		if sources[t.Name] = t; i == m.Selected || cluster.Unnamed(t) {
 			sources[""] = t
 		}

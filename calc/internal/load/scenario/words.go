@@ -88,8 +88,8 @@ func (in *Input) noteWords(p core.Pair, topic string, r notation.Reading, servic
 
 // IgnoredKeys returns the names in all input that look like a broker's storage settings, but that Kafka ignores.
 func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
-	found, tables := slices.Concat(s.words.ignored, s.ignoredInLink()), s.tables()
-	for _, n := range s.Inventory.Warnings {
+	found, tables := slices.Concat(s.Input.words.ignored, s.ignoredInLink()), s.Input.tables()
+	for _, n := range s.Input.Inventory.Warnings {
 		if n.Kind == kafkaconf.IgnoredKey {
 			found = append(found, IgnoredKey{n.Subject, n.Key, tables[n.File]})
 		}
@@ -104,10 +104,10 @@ func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
 
 // ignoredInLink returns the names that a link had in place of keys, unless their values have been edited since.
 func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
-	if s.link == nil {
+	if s.Input.link == nil {
 		return nil
 	}
-	for _, t := range s.link.topics {
+	for _, t := range s.Input.link.topics {
 		for _, p := range writtenNames(t) {
 			r, _ := notation.Read(p.Key, p.Value)
 			if key := notation.RealKey(p.Key, r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
@@ -214,7 +214,7 @@ func (in *Input) doubtTotal(typed, total core.Pair) core.Pair {
 
 // topicsInFiles counts the user's topics that the files list, measure or describe.
 func (in *Input) topicsInFiles() (count int) {
-	for _, t := range cluster.Merge(cluster.Input{Files: in.Files, Inventory: in.Inventory}, cluster.Options{AsEntered: true, ForScan: true}).Topics {
+	for _, t := range cluster.Merge(cluster.Input{Files: in.Files, Inventory: in.Inventory}, cluster.Options{AsEntered: true, ForScan: true}).Description.Topics {
 		if cluster.IsUserTopic(&t) {
 			count += max(t.Count, 1)
 		}

@@ -9,11 +9,11 @@ func (e *Evaluation) WorstAssignment() (brokers [][]int32, dirs [][]string, err 
 	if err != nil {
 		return nil, nil, err
 	}
-	l, err := e.layout(e.numberOf(fullest.Seed))
+	l, err := e.layout(e.Placement.numberOf(fullest.Seed))
 	if err != nil {
 		return nil, nil, err
 	}
-	brokers, dirs = e.assignment(l)
+	brokers, dirs = e.Placement.assignment(l)
 	return brokers, dirs, nil
 }
 

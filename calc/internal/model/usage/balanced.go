@@ -19,7 +19,7 @@ func (e *Evaluation) BalancedAssignment() (brokers [][]int32, dirs [][]string, e
 	if err != nil {
 		return nil, nil, err
 	}
-	brokers, dirs = e.assignment(e.balance(kafka))
+	brokers, dirs = e.Placement.assignment(e.balance(kafka))
 	return brokers, dirs, nil
 }
 
@@ -29,7 +29,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 	isAssigned := func(t Topic) bool { return t.Assignment != nil }
 	b := e.newBalancing(kafka)
 	if slices.ContainsFunc(e.Topics, isAssigned) {
-		b.today = *cmp.Or(e.Today, &Today{})
+		b.today = *cmp.Or(e.Placement.Today, &Today{})
 		b.safeIntervals = e.intervalsBeforeFull(kafka)
 	}
 	c, order := b.disks(), b.canonicalOrder()
@@ -37,9 +37,9 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 	c.OnlyMissing = b.today.RemovesBrokers && b.today.Down != nil // as in any repair
 	dirsOf := slices.Clone(kafka.dirsOf)
 	for i, planned := range balance.Plan(c) {
-		copy(dirsOf[e.firstPartition[order[i]]:], planned)
+		copy(dirsOf[e.Placement.firstPartition[order[i]]:], planned)
 	}
-	l := e.newLayout(kafka.seed, dirsOf)
+	l := e.Placement.newLayout(kafka.seed, dirsOf)
 	isOptional := !slices.ContainsFunc(e.Topics, func(t Topic) bool { return len(t.Assignment) < len(t.Profiles) })
 	for i, broker := range c.Brokers {
 		if broker.Down { // it cannot replace another lost broker either
@@ -49,9 +49,9 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		}
 	}
 	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) && !b.addsRacks(l) { // the planner adds up peaks, which need not coincide
-		l = e.newLayout(kafka.seed, kafka.dirsOf) // other evaluations share kafka and its repairs
+		l = e.Placement.newLayout(kafka.seed, kafka.dirsOf) // other evaluations share kafka and its repairs
 	}
-	if len(e.Dirs) > len(e.Brokers) {
+	if len(e.Placement.Dirs) > len(e.Placement.Brokers) {
 		loads := e.loadsOf(l)
 		l.repairs.storeBySize = func(moves []move) [][]int32 { return e.storeBySize(loads, moves) }
 	}
@@ -63,7 +63,7 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 
 // balancing prepares the input of the planner.
 type balancing struct {
-	*Evaluation
+	evaluation    *Evaluation
 	kafka         *layout // nil if the replicas start where their topics have them
 	today         Today
 	safeIntervals int // in which no log directory may fill up
@@ -74,8 +74,8 @@ type balancing struct {
 }
 
 func (e *Evaluation) newBalancing(kafka *layout) *balancing {
-	b := &balancing{Evaluation: e, kafka: kafka, brokerIndex: make(map[int32]int, len(e.Brokers)), unlocated: make([]int, len(e.Brokers))}
-	for i, broker := range e.Brokers {
+	b := &balancing{evaluation: e, kafka: kafka, brokerIndex: make(map[int32]int, len(e.Placement.Brokers)), unlocated: make([]int, len(e.Placement.Brokers))}
+	for i, broker := range e.Placement.Brokers {
 		b.brokerIndex[broker.ID] = i
 	}
 	if e.overflows {
@@ -86,26 +86,26 @@ func (e *Evaluation) newBalancing(kafka *layout) *balancing {
 
 // disks returns the cluster without its topics.
 func (b *balancing) disks() balance.Cluster {
-	c := balance.Cluster{Brokers: make([]balance.Broker, len(b.Brokers)), WithinBrokers: b.today.WithinBrokers}
-	for rack, members := range b.Racks() {
+	c := balance.Cluster{Brokers: make([]balance.Broker, len(b.evaluation.Placement.Brokers)), WithinBrokers: b.today.WithinBrokers}
+	for rack, members := range b.evaluation.Placement.Racks() {
 		for _, i := range members {
-			c.Brokers[i] = balance.Broker{Rack: rack, Down: b.Brokers[i].Fenced || slices.Contains(b.today.Down, b.Brokers[i].ID)}
+			c.Brokers[i] = balance.Broker{Rack: rack, Down: b.evaluation.Placement.Brokers[i].Fenced || slices.Contains(b.today.Down, b.evaluation.Placement.Brokers[i].ID)}
 		}
 	}
 	limits := b.rackLimits()
-	for i, dir := range b.Dirs {
-		broker := &b.Brokers[dir.Broker]
+	for i, dir := range b.evaluation.Placement.Dirs {
+		broker := &b.evaluation.Placement.Brokers[dir.Broker]
 		id := DirID{broker.ID, dir.Path}
 		other := intmath.Add(dir.Other, b.today.Uncounted[id])
-		size := cmp.Or(dir.Size, cmp.Or(b.disk, units.TiB)/units.Bytes(len(broker.Dirs)), 1)
+		size := cmp.Or(dir.Size, cmp.Or(b.evaluation.disk, units.TiB)/units.Bytes(len(broker.Dirs)), 1)
 		d := balance.Disk{
 			Broker: dir.Broker, Weight: int64(size), Other: min(other>>b.shift, maxSum/MaxDirs), Room: math.MaxInt64,
 			Limit:  limits[i] >> b.shift,
 			Closed: slices.Contains(broker.Cordoned, dir.Path) || slices.Contains(b.today.Closed, broker.ID),
 		}
 		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
-		if bought := b.Autoscaling.BoughtSize(dir.Size); bought > 0 && b.safeIntervals > 0 { // no move waits for autoscaling
-			d.Usable = units.Bytes(intmath.MulDiv(int64(bought), b.UsageLimit, 100*100)) >> b.shift
+		if bought := b.evaluation.Placement.Autoscaling.BoughtSize(dir.Size); bought > 0 && b.safeIntervals > 0 { // no move waits for autoscaling
+			d.Usable = units.Bytes(intmath.MulDiv(int64(bought), b.evaluation.Placement.UsageLimit, 100*100)) >> b.shift
 			d.Room = max(bought-1-other, 0) >> b.shift
 		}
 		c.Disks = append(c.Disks, d)
@@ -115,15 +115,15 @@ func (b *balancing) disks() balance.Cluster {
 
 // canonicalOrder returns the indexes of the topics in an order that does not depend on that of the input.
 func (b *balancing) canonicalOrder() []int {
-	order, sizes := make([]int, len(b.Topics)), make([]units.Bytes, len(b.Topics))
-	for i, t := range b.Topics {
+	order, sizes := make([]int, len(b.evaluation.Topics)), make([]units.Bytes, len(b.evaluation.Topics))
+	for i, t := range b.evaluation.Topics {
 		order[i] = i
 		for _, profile := range t.Profiles {
-			sizes[i] = intmath.Add(sizes[i], b.Profiles[profile].Peak)
+			sizes[i] = intmath.Add(sizes[i], b.evaluation.Profiles[profile].Peak)
 		}
 	}
 	slices.SortStableFunc(order, func(i, k int) int {
-		x, y := &b.Topics[i], &b.Topics[k]
+		x, y := &b.evaluation.Topics[i], &b.evaluation.Topics[k]
 		return cmp.Or(cmp.Compare(sizes[k], sizes[i]), y.Replication-x.Replication, len(y.Profiles)-len(x.Profiles),
 			slices.CompareFunc(x.Assignment, y.Assignment, slices.Compare), cmp.Compare(x.Name, y.Name))
 	})
@@ -136,22 +136,22 @@ func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
 	for _, p := range b.today.Staying {
 		staying[p] = true
 	}
-	early := make([]units.Bytes, len(b.Profiles))
-	for i, p := range b.Profiles {
+	early := make([]units.Bytes, len(b.evaluation.Profiles))
+	for i, p := range b.evaluation.Profiles {
 		early[i] = p.Peak
 		if 0 < b.safeIntervals && b.safeIntervals < len(p.High) {
 			early[i] = slices.Max(p.High[:b.safeIntervals])
 		}
 	}
 	for _, i := range order {
-		t := &b.Topics[i]
+		t := &b.evaluation.Topics[i]
 		partitions, unplaced := make([]balance.Partition, len(t.Profiles)), slices.Repeat([]int32{balance.New}, t.Replication)
 		for n, profile := range t.Profiles {
 			p := balance.Partition{
-				Disks: unplaced, Peak: b.Profiles[profile].Peak >> b.shift, Early: early[profile] >> b.shift,
+				Disks: unplaced, Peak: b.evaluation.Profiles[profile].Peak >> b.shift, Early: early[profile] >> b.shift,
 				Rate: max(1, t.Rate/units.ByteRate(len(t.Profiles))),
 			}
-			if high := b.Profiles[profile].High; len(high) > 0 {
+			if high := b.evaluation.Profiles[profile].High; len(high) > 0 {
 				p.Now = high[0] >> b.shift
 			}
 			if n < len(t.Assignment) {
@@ -168,8 +168,8 @@ func (b *balancing) partitionsIn(order []int) (topics [][]balance.Partition) {
 // intervalsBeforeFull returns the number of intervals before the first log directory of a layout is full, and at least 1.
 func (e *Evaluation) intervalsBeforeFull(l *layout) int {
 	first := e.Len()
-	for i, dir := range e.Dirs {
-		size := e.Autoscaling.BoughtSize(dir.Size)
+	for i, dir := range e.Placement.Dirs {
+		size := e.Placement.Autoscaling.BoughtSize(dir.Size)
 		fills := func(b units.Bytes) bool { return size > 0 && b >= size-dir.Other }
 		if first > 1 && fills(e.bound(l.partitionsOf[i])) {
 			if at := slices.IndexFunc(e.Sum(nil, l.partitionsOf[i]), fills); at >= 0 {
@@ -182,8 +182,8 @@ func (e *Evaluation) intervalsBeforeFull(l *layout) int {
 
 // scaledPeak returns [Fullest.Scaled] of the fullest log directory of a layout.
 func (e *Evaluation) scaledPeak(l *layout) (most units.Bytes) {
-	for i, dir := range e.Dirs {
-		scaled := func(b units.Bytes) units.Bytes { return e.scale(i, intmath.Add(b, dir.Other), e.disk) }
+	for i, dir := range e.Placement.Dirs {
+		scaled := func(b units.Bytes) units.Bytes { return e.Placement.scale(i, intmath.Add(b, dir.Other), e.disk) }
 		if scaled(e.bound(l.partitionsOf[i])) > most {
 			most = max(most, scaled(slices.Max(e.Sum(nil, l.partitionsOf[i]))))
 		}

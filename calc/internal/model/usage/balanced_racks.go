@@ -10,17 +10,17 @@ import (
 // rackLimits returns the most that each log directory may hold after the moves that restore the spread over the racks. One of
 // unknown size may hold what the fullest holds without them.
 func (b *balancing) rackLimits() []units.Bytes {
-	limits := make([]units.Bytes, len(b.Dirs))
+	limits := make([]units.Bytes, len(b.evaluation.Placement.Dirs))
 	if !b.today.KnowsRacks {
 		return limits
 	}
 	var fullest units.Bytes
-	for i, dir := range b.Dirs {
-		fullest = max(fullest, intmath.Add(b.bound(b.kafka.partitionsOf[i]), dir.Other))
+	for i, dir := range b.evaluation.Placement.Dirs {
+		fullest = max(fullest, intmath.Add(b.evaluation.bound(b.kafka.partitionsOf[i]), dir.Other))
 	}
-	for i, dir := range b.Dirs {
+	for i, dir := range b.evaluation.Placement.Dirs {
 		if limits[i] = fullest; dir.Size > 0 {
-			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.UsageLimit, 100*100))
+			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.evaluation.Placement.UsageLimit, 100*100))
 		}
 	}
 	return limits
@@ -30,7 +30,9 @@ func (b *balancing) rackLimits() []units.Bytes {
 func (b *balancing) addsRacks(l *layout) bool {
 	count := func(l *layout) (n int) {
 		for _, dirs := range l.dirsOf {
-			rackOf := func(dir int32) string { return b.Brokers[b.Dirs[dir].Broker].Rack }
+			rackOf := func(dir int32) string {
+				return b.evaluation.Placement.Brokers[b.evaluation.Placement.Dirs[dir].Broker].Rack
+			}
 			for i, dir := range dirs {
 				if !slices.ContainsFunc(dirs[:i], func(other int32) bool { return rackOf(other) == rackOf(dir) }) {
 					n++

@@ -13,11 +13,11 @@ import (
 
 // clearance knows how many more bytes each broker of a layout can receive before one of its units may exceed a level.
 type clearance struct {
-	*Evaluation
-	scope  Scope
-	placed *layout
-	bounds []units.Bytes // by unit, at least its peak; they may fall
-	level  units.Bytes   // like [Fullest.Scaled]; a negative one rules out nothing
+	evaluation *Evaluation
+	scope      Scope
+	placed     *layout
+	bounds     []units.Bytes // by unit, at least its peak; they may fall
+	level      units.Bytes   // like [Fullest.Scaled]; a negative one rules out nothing
 
 	free     []units.Bytes // by broker
 	freeFor  units.Bytes   // the level for which free was calculated
@@ -26,19 +26,19 @@ type clearance struct {
 }
 
 func (e *Evaluation) newClearance(scope Scope, l *layout, bounds []units.Bytes) *clearance {
-	return &clearance{Evaluation: e, scope: scope, placed: l, bounds: bounds, level: -1, freeFor: -1}
+	return &clearance{evaluation: e, scope: scope, placed: l, bounds: bounds, level: -1, freeFor: -1}
 }
 
 // measure brings the free space up to date, and reports whether it can rule out anything. It cannot with top-ups, which move too.
 func (c *clearance) measure() bool {
-	if c.level < 0 || c.overflows || c.placed.topUps != nil {
+	if c.level < 0 || c.evaluation.overflows || c.placed.topUps != nil {
 		return false
 	}
 	if c.freeFor == c.level {
 		return true
 	}
 	if c.free == nil {
-		c.free, c.received = make([]units.Bytes, len(c.Brokers)), make([]units.Bytes, len(c.Brokers))
+		c.free, c.received = make([]units.Bytes, len(c.evaluation.Placement.Brokers)), make([]units.Bytes, len(c.evaluation.Placement.Brokers))
 	}
 	c.freeFor, c.least = c.level, math.MaxInt64
 	for broker := range c.free {
@@ -54,8 +54,8 @@ func (c *clearance) freeOn(broker int) units.Bytes {
 		return c.level - c.bounds[broker]
 	}
 	free := units.Bytes(math.MaxInt64)
-	for dir, end := c.dirsOfBroker(broker); dir < end; dir++ {
-		free = min(free, c.unscale(dir, c.level, c.disk)-c.bounds[dir])
+	for dir, end := c.evaluation.Placement.dirsOfBroker(broker); dir < end; dir++ {
+		free = min(free, c.evaluation.Placement.unscale(dir, c.level, c.evaluation.disk)-c.bounds[dir])
 	}
 	return free
 }
@@ -67,8 +67,8 @@ func (c *clearance) holdsAllOf(lost []int32) bool {
 	}
 	var sum units.Bytes
 	for _, broker := range lost {
-		for dir, end := c.dirsOfBroker(int(broker)); dir < end; dir++ {
-			sum = intmath.Add(sum, c.bound(c.placed.partitionsOf[dir]))
+		for dir, end := c.evaluation.Placement.dirsOfBroker(int(broker)); dir < end; dir++ {
+			sum = intmath.Add(sum, c.evaluation.bound(c.placed.partitionsOf[dir]))
 		}
 	}
 	return sum <= c.least
@@ -78,10 +78,10 @@ func (c *clearance) holdsAllOf(lost []int32) bool {
 // balanced, that never fills the fullest log directory further than the moves by count.
 func (c *clearance) holdsImproved(byCount []move) bool {
 	b := c.placed.bySize
-	if b == nil || c.scope != LogDir || c.Workload != b.Workload || !slices.Equal(c.Dirs, b.Dirs) || !c.measure() {
+	if b == nil || c.scope != LogDir || c.evaluation.Workload != b.evaluation.Workload || !slices.Equal(c.evaluation.Placement.Dirs, b.evaluation.Placement.Dirs) || !c.measure() {
 		return false
 	}
-	return c.fullestAfter(c.placed, byCount) <= c.level
+	return c.evaluation.fullestAfter(c.placed, byCount) <= c.level
 }
 
 // holds reports whether each unit would stay within the level even with all replicas that its broker receives.
@@ -90,8 +90,8 @@ func (c *clearance) holds(moves []move) bool {
 		return false
 	}
 	for _, m := range moves {
-		if int(m.partition) < c.partitions { // internal topics have no size
-			c.received[m.to] += c.peakOf(m.partition)
+		if int(m.partition) < c.evaluation.Placement.partitions { // internal topics have no size
+			c.received[m.to] += c.evaluation.peakOf(m.partition)
 		}
 	}
 	holds := true

@@ -43,8 +43,8 @@ func reassignAll(t *testing.T, e *Evaluation, scope Scope, failure Failure) (unk
 	for i := range e.drawsFor(failure) {
 		l, err := e.draw(failure, i)
 		require.NoError(t, err)
-		repair, none := e.newRepair(l), e.newClearance(scope, l, nil)
-		for k, lost := range e.lostTogether(failure) {
+		repair, none := e.Placement.newRepair(l), e.newClearance(scope, l, nil)
+		for k, lost := range e.Placement.lostTogether(failure) {
 			id := reassignment{failure, k, lost[0]}
 			l.deliveries(id, scope, func(*reassigned) { unknown++ })
 			require.NotNil(t, repair.deliveries(id, lost, none))
@@ -63,9 +63,9 @@ func TestRulingOutFailuresChangesNoResult(t *testing.T) {
 		// results has the fullest unit, and that after a growth, whose evaluation shares the placements.
 		results := func(e *Evaluation) (all []Fullest) {
 			e.GiveUpAbove = limit
-			grown := e.Under(e.Balanced)
-			grown.Dirs = slices.Clone(e.Dirs)
-			grown.Dirs[0].Other += added
+			grown := e.Under(e.Placement.Balanced)
+			grown.Placement.Dirs = slices.Clone(e.Placement.Dirs)
+			grown.Placement.Dirs[0].Other += added
 			for _, e := range []*Evaluation{e, grown} {
 				f, err := e.Fullest(scope, failure)
 				require.NoError(t, err)
@@ -96,16 +96,16 @@ func TestAFailureThatExceedsTheLevelIsNeverRuledOut(t *testing.T) {
 		e := Evaluate(w, NewPlacement(c, w.Topics))
 		l, err := e.layout(0)
 		require.NoError(t, err)
-		if e = e.Under(e.Balanced); random.IntN(2) == 0 { // the disks have grown since they were balanced
-			e.Dirs = slices.Clone(e.Dirs)
-			for i := range e.Dirs {
-				e.Dirs[i].Other += units.Bytes(random.IntN(100))
+		if e = e.Under(e.Placement.Balanced); random.IntN(2) == 0 { // the disks have grown since they were balanced
+			e.Placement.Dirs = slices.Clone(e.Placement.Dirs)
+			for i := range e.Placement.Dirs {
+				e.Placement.Dirs[i].Other += units.Bytes(random.IntN(100))
 			}
 		}
 		scope, failure := Scope(random.IntN(2)), BrokerLost+Failure(random.IntN(4)/3)
-		contest, repair := e.newContest(scope, l, nil, nil), e.newRepair(l)
+		contest, repair := e.newContest(scope, l, nil, nil), e.Placement.newRepair(l)
 		clearance := e.newClearance(scope, l, contest.bounds)
-		for k, lost := range e.lostTogether(failure) {
+		for k, lost := range e.Placement.lostTogether(failure) {
 			moves := repair.replace(lost)
 			want := repair.delivered(scope, moves, repair.storeReplaced(moves))
 			clearance.level = -1

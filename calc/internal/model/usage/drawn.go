@@ -13,18 +13,18 @@ type DrawnDir struct {
 
 // Drawer returns a function for the log directories in Kafka's placement with a seed. rates has the throughput of each profile.
 func (e *Evaluation) Drawer(rates []units.ByteRate) func(seed int64) ([]DrawnDir, error) {
-	sketchOf, sumOf := e.sketcherBySeed(), e.sumsInTurn()
-	partitionsOf := make([][]int32, len(e.Dirs))
+	sketchOf, sumOf := e.Placement.sketcherBySeed(), e.sumsInTurn()
+	partitionsOf := make([][]int32, len(e.Placement.Dirs))
 	return func(seed int64) ([]DrawnDir, error) {
 		s, err := sketchOf(seed)
 		if err != nil {
 			return nil, err
 		}
-		topUps := e.topUps(s)
-		e.listPartitions(partitionsOf, s)
-		dirs := make([]DrawnDir, len(e.Dirs))
+		topUps := e.Placement.topUps(s)
+		e.Placement.listPartitions(partitionsOf, s)
+		dirs := make([]DrawnDir, len(e.Placement.Dirs))
 		for i, partitions := range partitionsOf {
-			dirs[i] = DrawnDir{Dir: e.Dirs[i], Series: Raise(e.toppedUp(sumOf(partitions), topUps.In(i)), e.Dirs[i].Other)}
+			dirs[i] = DrawnDir{Dir: e.Placement.Dirs[i], Series: Raise(e.toppedUp(sumOf(partitions), topUps.In(i)), e.Placement.Dirs[i].Other)}
 			for _, p := range partitions {
 				dirs[i].Rate += rates[e.profileOf[p]]
 			}

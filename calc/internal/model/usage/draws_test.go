@@ -74,7 +74,7 @@ func TestASketchHasThePlacementOfItsLayout(t *testing.T) {
 		for i := range 30 {
 			l, err := e.layout(i)
 			require.NoError(t, err)
-			require.Equal(t, e.sketchOf(l), e.newController().sketch(l.seed))
+			require.Equal(t, e.Placement.sketchOf(l), e.Placement.newController().sketch(l.seed))
 			score, err := e.sketchScorer()(i)
 			require.NoError(t, err)
 			require.Equal(t, e.score(l, NoFailure, 0), score)

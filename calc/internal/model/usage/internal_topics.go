@@ -30,7 +30,7 @@ func InternalReplication(brokers int) int { return min(3, brokers) }
 // InternalBytes returns the disk space that a broker needs for the internal topics and the metadata log, if each of its
 // log directories needs as much as the one with the most. It is 0 if the cluster has no internal topics of its own.
 func (e *Evaluation) InternalBytes() (units.Bytes, error) {
-	if !e.Internal {
+	if !e.Placement.Internal {
 		return 0, nil
 	}
 	l, err := e.layout(0)
@@ -38,5 +38,5 @@ func (e *Evaluation) InternalBytes() (units.Bytes, error) {
 		return 0, err
 	}
 	dir := slices.Index(l.internalIn, slices.Max(l.internalIn))
-	return e.scale(dir, units.Bytes(l.internalIn[dir])*InternalReplicaBytes+MetadataLogBytes, e.disk), nil
+	return e.Placement.scale(dir, units.Bytes(l.internalIn[dir])*InternalReplicaBytes+MetadataLogBytes, e.disk), nil
 }

@@ -11,18 +11,18 @@ import (
 // Peaks returns the peak of each log directory in [Placement.Dirs], in the chosen placement that is worst for it.
 func (e *Evaluation) Peaks() ([]units.Bytes, error) {
 	proceed := func() bool { return !e.stopped() }
-	if !parallel.For(min(e.Placements(), e.compared), proceed, func(i int) { _, _ = e.Placement.layout(i) }) { // it keeps the results
+	if !parallel.For(min(e.Placements(), e.Placement.compared), proceed, func(i int) { _, _ = e.Placement.layout(i) }) { // it keeps the results
 		return nil, ErrStopped
 	}
 	layouts, err := e.chosenLayouts()
 	if err != nil {
 		return nil, err
 	}
-	peaks := make([]units.Bytes, len(e.Dirs))
+	peaks := make([]units.Bytes, len(e.Placement.Dirs))
 	newWorker := func() func(int) {
 		own := *e
 		own.counts = make([]int64, len(e.counts))
-		return func(dir int) { peaks[dir] = intmath.Add(own.worstPeak(dir, layouts), e.Dirs[dir].Other) }
+		return func(dir int) { peaks[dir] = intmath.Add(own.worstPeak(dir, layouts), e.Placement.Dirs[dir].Other) }
 	}
 	if !parallel.Each(len(peaks), proceed, newWorker) {
 		return nil, ErrStopped

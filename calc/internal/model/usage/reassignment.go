@@ -57,20 +57,20 @@ func Reassigned(w *Workload, c Cluster) []Topic {
 
 // reassign gives an evaluation the planned topics, so that the evaluations which are derived from it have the same plan.
 func (e *Evaluation) reassign() {
-	if !e.reassigns(e.Topics) || e.Today.IsPlanned {
+	if !e.Placement.reassigns(e.Topics) || e.Placement.Today.IsPlanned {
 		return
 	}
 	planned, w := e.reassigned(), *e.Workload
-	if !e.Balanced { // balancing must know which partitions are new
+	if !e.Placement.Balanced { // balancing must know which partitions are new
 		w.Topics = planned
 	}
-	e.Workload, e.Placement = &w, NewPlacement(e.Planned(), planned)
+	e.Workload, e.Placement = &w, NewPlacement(e.Placement.Planned(), planned)
 }
 
 // reassigned is [Reassigned]. It does not count the partitions that Kafka places, so that one plan serves every seed.
 func (e *Evaluation) reassigned() []Topic {
 	b := e.newBalancing(nil)
-	b.today, b.safeIntervals = *e.Today, e.Len()
+	b.today, b.safeIntervals = *e.Placement.Today, e.Len()
 	b.today.KnowsRacks = false
 	c, order := b.disks(), b.canonicalOrder()
 	c.Topics, c.OnlyMissing = b.partitionsIn(order), true
@@ -96,8 +96,8 @@ func (e *Evaluation) reassigned() []Topic {
 
 // assignsNew reports whether the planner places the new partitions of a topic. If it gains replicas, the moves must name all of them.
 func (b *balancing) assignsNew(t *Topic) bool {
-	isDivisible := t.Assignment == nil && t.Name == b.Divisible.Topic
-	return (b.today.RemovesBrokers || b.today.kept(t) != nil) && t.Replication <= len(b.Brokers) && !isDivisible
+	isDivisible := t.Assignment == nil && t.Name == b.evaluation.Placement.Divisible.Topic
+	return (b.today.RemovesBrokers || b.today.kept(t) != nil) && t.Replication <= len(b.evaluation.Placement.Brokers) && !isDivisible
 }
 
 // placesOf returns the broker IDs and log directories of a topic's planned partitions. A log directory that was unknown stays so.
@@ -107,8 +107,8 @@ func (b *balancing) placesOf(t *Topic, planned [][]int32) (brokers [][]int32, di
 		brokers[n], dirs[n] = make([]int32, len(indexes)), make([]string, len(indexes))
 		staying := b.brokersToday(t, n)
 		for k, i := range indexes {
-			id := b.Brokers[b.Dirs[i].Broker].ID
-			if brokers[n][k], dirs[n][k] = id, b.Dirs[i].Path; slices.Contains(staying, id) {
+			id := b.evaluation.Placement.Brokers[b.evaluation.Placement.Dirs[i].Broker].ID
+			if brokers[n][k], dirs[n][k] = id, b.evaluation.Placement.Dirs[i].Path; slices.Contains(staying, id) {
 				dirs[n][k] = t.pathOn(id, n)
 			}
 		}
@@ -133,24 +133,24 @@ func (b *balancing) brokersToday(t *Topic, partition int) []int32 {
 
 // disksToday returns [balance.Partition.Disks] for an assigned partition of topic number i.
 func (b *balancing) disksToday(i, partition int) []int32 {
-	t := &b.Topics[i]
+	t := &b.evaluation.Topics[i]
 	if b.kafka != nil && b.today.kept(t) == nil {
-		return b.kafka.dirsOf[b.firstPartition[i]+partition]
+		return b.kafka.dirsOf[b.evaluation.Placement.firstPartition[i]+partition]
 	}
 	ids := b.brokersToday(t, partition)
 	if ids == nil {
 		return slices.Repeat([]int32{balance.New}, len(t.Assignment[partition]))
 	}
-	disks := make([]int32, min(len(ids), len(b.Brokers)))
+	disks := make([]int32, min(len(ids), len(b.evaluation.Placement.Brokers)))
 	for k := range disks {
 		broker, remains := b.brokerIndex[ids[k]]
 		if !remains {
 			disks[k] = balance.Copy
 			continue
 		}
-		from, to := b.dirsOfBroker(broker)
+		from, to := b.evaluation.Placement.dirsOfBroker(broker)
 		path := t.pathOn(ids[k], partition)
-		at := slices.IndexFunc(b.Dirs[from:to], func(d Dir) bool { return d.Path == path })
+		at := slices.IndexFunc(b.evaluation.Placement.Dirs[from:to], func(d Dir) bool { return d.Path == path })
 		if at < 0 { // the broker uses its log directories in turn
 			at = b.unlocated[broker] % (to - from)
 			b.unlocated[broker]++

@@ -12,8 +12,8 @@ import (
 
 // repair is [placement.LoseBroker] for a layout. It changes nothing, so every failure can be tried on the same layout.
 type repair struct {
-	*Placement
-	placed *layout
+	placement *Placement
+	placed    *layout
 
 	// Scratch space of [repair.store].
 	received  [][]int32 // by log directory
@@ -44,7 +44,7 @@ type replica struct {
 	dir       int
 }
 
-func (p *Placement) newRepair(l *layout) *repair { return &repair{Placement: p, placed: l} }
+func (p *Placement) newRepair(l *layout) *repair { return &repair{placement: p, placed: l} }
 
 func (r *repairPlanner) prepare(p *Placement, l *layout) {
 	var racks reassign.Racks
@@ -80,7 +80,7 @@ func (r *repair) replace(lost []int32) []move { return r.improved(lost, r.replac
 
 func (r *repair) replaceByCount(lost []int32) []move {
 	shared := &r.placed.repairs
-	shared.once.Do(func() { shared.prepare(r.Placement, r.placed) })
+	shared.once.Do(func() { shared.prepare(r.placement, r.placed) })
 	planned := shared.planner.Replace(lost)
 	moves := make([]move, len(planned))
 	for i, m := range planned {
@@ -120,10 +120,10 @@ func (r *repair) deliveries(id reassignment, lost []int32, c *clearance) []deliv
 // failures as brokers.
 func (r *repair) delivered(scope Scope, moves []move, byDir [][]int32) []delivery {
 	receivers := r.receiversOf(moves)
-	all := make([]delivery, 0, min(len(moves), len(r.Dirs)))
+	all := make([]delivery, 0, min(len(moves), len(r.placement.Dirs)))
 	for _, broker := range receivers {
 		var ofBroker []int32
-		for dir, end := r.dirsOfBroker(int(broker)); dir < end; dir++ {
+		for dir, end := r.placement.dirsOfBroker(int(broker)); dir < end; dir++ {
 			if scope == Broker {
 				ofBroker = append(ofBroker, byDir[dir]...)
 			} else if byDir[dir] != nil {
@@ -161,7 +161,7 @@ func (r *repair) storeReplaced(moves []move) [][]int32 {
 // Kafka: LogManager.nextLogDirs.
 func (r *repair) store(moves []move) [][]int32 {
 	if r.received == nil {
-		r.received, r.added = make([][]int32, len(r.Dirs)), make([]int, len(r.Dirs))
+		r.received, r.added = make([][]int32, len(r.placement.Dirs)), make([]int, len(r.placement.Dirs))
 	}
 	received, added := r.received, r.added
 	for _, dir := range r.used {
@@ -169,14 +169,14 @@ func (r *repair) store(moves []move) [][]int32 {
 	}
 	r.used = r.used[:0]
 	logs := func(dir int) int { return len(r.placed.partitionsOf[dir]) + r.placed.internalIn[dir] + added[dir] }
-	candidates := r.candidates()
+	candidates := r.placement.candidates()
 	r.stored = r.stored[:0]
 	for _, m := range r.inCreationOrder(moves) {
 		dir := slices.MinFunc(candidates[m.to], func(a, b int) int { return logs(a) - logs(b) })
 		if added[dir]++; added[dir] == 1 {
 			r.used = append(r.used, dir)
 		}
-		if int(m.partition) < r.partitions {
+		if int(m.partition) < r.placement.partitions {
 			r.stored = append(r.stored, replica{m.partition, dir})
 		}
 	}
@@ -195,12 +195,12 @@ func (r *repair) store(moves []move) [][]int32 {
 
 // inCreationOrder sorts the moves of one reassignment as their brokers create the logs. The result is valid until the next call.
 func (r *repair) inCreationOrder(moves []move) []move {
-	if len(r.Dirs) == len(r.Brokers) {
+	if len(r.placement.Dirs) == len(r.placement.Brokers) {
 		return moves // no broker has a choice
 	}
 	for _, m := range moves {
-		i := r.topicOf(m.partition)
-		r.logs.Add(int(m.to), cmp.Or(r.topics[i].Name, unnamed), m.partition-int32(r.firstPartition[i]))
+		i := r.placement.topicOf(m.partition)
+		r.logs.Add(int(m.to), cmp.Or(r.placement.topics[i].Name, unnamed), m.partition-int32(r.placement.firstPartition[i]))
 	}
 	r.sorted = r.sorted[:0]
 	for _, i := range r.logs.Take() {

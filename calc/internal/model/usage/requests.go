@@ -58,7 +58,7 @@ func InOneRequest(seed int64) bool {
 
 // OneTopicAtATime returns the evaluation for the placements that create each topic in its own request, in any order.
 func (e *Evaluation) OneTopicAtATime() *Evaluation {
-	p := NewPlacement(e.Cluster, e.Topics)
+	p := NewPlacement(e.Placement.Cluster, e.Topics)
 	p.mixes = false
 	return Evaluate(e.Workload, p)
 }

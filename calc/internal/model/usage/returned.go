@@ -16,7 +16,7 @@ func ReturnedSeed(seed int64) int64 {
 // AfterReturn returns the fullest log directory of a broker that has returned with empty disks. It is empty if no broker has a
 // choice of log directories.
 func (e *Evaluation) AfterReturn() (Fullest, error) {
-	if len(e.Dirs) == len(e.Brokers) || len(e.Brokers) == 1 {
+	if len(e.Placement.Dirs) == len(e.Placement.Brokers) || len(e.Placement.Brokers) == 1 {
 		return Fullest{}, nil
 	}
 	return e.Fullest(LogDir, BrokerReturned)

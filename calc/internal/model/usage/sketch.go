@@ -64,7 +64,7 @@ func (p *Placement) sketchOf(l *layout) sketch {
 
 // controller draws sketches without a layout. That is possible if each broker has one log directory, and so makes no choice.
 type controller struct {
-	*Placement
+	placement    *Placement
 	placer       *striped.Placer // it knows a broker by the rank of its ID
 	byRank       []uint16        // the brokers' indexes
 	order        []int           // of creation, which is then the same for every seed
@@ -74,7 +74,7 @@ type controller struct {
 
 func (p *Placement) newController() *controller {
 	l, _ := p.layout(0) // it has been sketched
-	c := &controller{Placement: p, order: p.topicOrder(p.Seed), first: p.sketchOf(l)}
+	c := &controller{placement: p, order: p.topicOrder(p.Seed), first: p.sketchOf(l)}
 	for i := range p.Brokers {
 		c.byRank = append(c.byRank, uint16(i))
 	}
@@ -99,7 +99,7 @@ func (p *Placement) newController() *controller {
 // sketch returns that of a seed, or nil if Kafka cannot place the replicas.
 func (c *controller) sketch(seed int64) sketch {
 	s, random := slices.Clone(c.first), placement.NewRandom(ControllerSeed(seed))
-	room := make([]int32, len(c.Brokers))
+	room := make([]int32, len(c.placement.Brokers))
 	stripe := func(t *Topic, partitions, next int) bool {
 		c.placer.Start(random)
 		for range partitions {
@@ -117,16 +117,16 @@ func (c *controller) sketch(seed int64) sketch {
 		return true
 	}
 	for _, i := range c.order {
-		if t := &c.topics[i]; t.Assignment == nil && !stripe(t, len(t.Profiles)-t.Added(), c.firstReplica[i]) {
+		if t := &c.placement.topics[i]; t.Assignment == nil && !stripe(t, len(t.Profiles)-t.Added(), c.firstReplica[i]) {
 			return nil
 		}
 	}
 	for _, i := range c.order {
-		if t := &c.topics[i]; t.Added() > 0 && !stripe(t, t.Added(), c.firstReplica[i+1]-t.Added()*t.Replication) {
+		if t := &c.placement.topics[i]; t.Added() > 0 && !stripe(t, t.Added(), c.firstReplica[i+1]-t.Added()*t.Replication) {
 			return nil
 		}
 	}
-	if c.placeHeld(s, seed) != nil {
+	if c.placement.placeHeld(s, seed) != nil {
 		return nil
 	}
 	return s
@@ -134,29 +134,29 @@ func (c *controller) sketch(seed int64) sketch {
 
 // sketchScorer returns [Evaluation.score] for normal operation, by the number of the draw.
 func (e *Evaluation) sketchScorer() func(i int) (units.Bytes, error) {
-	peaks := make([]units.Bytes, 0, e.replicas)
+	peaks := make([]units.Bytes, 0, e.Placement.replicas)
 	for i, t := range e.Topics {
 		for partition, profile := range t.Profiles {
-			for range e.topics[i].Replicas(partition) {
+			for range e.Placement.topics[i].Replicas(partition) {
 				peaks = append(peaks, e.Profiles[profile].Peak)
 			}
 		}
 	}
-	sketchOf, sums := e.sketcher(), make([]units.Bytes, len(e.Dirs))
+	sketchOf, sums := e.Placement.sketcher(), make([]units.Bytes, len(e.Placement.Dirs))
 	return func(i int) (most units.Bytes, err error) {
 		s, err := sketchOf(i)
 		if err != nil {
 			return 0, err
 		}
 		clear(sums)
-		for dir, topUp := range e.topUps(s) {
+		for dir, topUp := range e.Placement.topUps(s) {
 			sums[dir] = e.topUpPeak(topUp)
 		}
 		for replica, dir := range s {
 			sums[dir] += peaks[replica]
 		}
 		for dir, sum := range sums {
-			most = max(most, e.scale(dir, intmath.Add(sum, e.Dirs[dir].Other), e.disk))
+			most = max(most, e.Placement.scale(dir, intmath.Add(sum, e.Placement.Dirs[dir].Other), e.disk))
 		}
 		return most, nil
 	}

@@ -39,7 +39,7 @@ func TestSumsFromASimilarWorkloadAreExact(t *testing.T) {
 			for i := range 2 {
 				l, err := e.layout(i)
 				require.NoError(t, err)
-				for _, partitions := range append(e.byUnit(Broker, l.partitionsOf), nil) {
+				for _, partitions := range append(e.Placement.byUnit(Broker, l.partitionsOf), nil) {
 					sum := sumOf(partitions)
 					require.Equal(t, e.Sum(nil, partitions), sum, "seed %d, round %d", seed, round)
 					clear(sum) // a caller may change it

@@ -92,15 +92,15 @@ func TestLostReplicasGoToTheLogDirectoriesThatKafkaChooses(t *testing.T) {
 		e := equalReplicas(brokers, racks, rapid.IntRange(1, 30).Draw(t, "partitions"), rapid.IntRange(1, 3).Draw(t, "replication"), dirs...)
 		lost := rapid.IntRange(0, brokers-1).Draw(t, "lost")
 
-		c, err := placement.NewCluster(e.Version, placement.FewestLogs, e.Seed, e.Brokers)
+		c, err := placement.NewCluster(e.Placement.Version, placement.FewestLogs, e.Placement.Seed, e.Placement.Brokers)
 		require.NoError(t, err)
-		for _, i := range e.topicOrder(e.Seed) {
-			topic := e.topics[i]
+		for _, i := range e.Placement.topicOrder(e.Placement.Seed) {
+			topic := e.Placement.topics[i]
 			spec := placement.TopicSpec{Name: topic.Name, Partitions: make([]placement.Load, len(topic.Profiles)), ReplicationFactor: topic.Replication}
 			require.NoError(t, c.Apply(placement.CreateTopic{Topic: spec}))
 		}
-		require.NoError(t, c.Apply(placement.LoseBroker{Broker: e.Brokers[lost].ID, Move: true}))
-		want := make([][]int32, len(e.Dirs))
+		require.NoError(t, c.Apply(placement.LoseBroker{Broker: e.Placement.Brokers[lost].ID, Move: true}))
+		want := make([][]int32, len(e.Placement.Dirs))
 		for r := range c.Replicas {
 			if r.Copying && r.Partition.Topic == "t" {
 				want[r.Dir] = append(want[r.Dir], r.Partition.Number)
@@ -109,7 +109,7 @@ func TestLostReplicasGoToTheLogDirectoriesThatKafkaChooses(t *testing.T) {
 
 		l, err := e.layout(0)
 		require.NoError(t, err)
-		repair := e.newRepair(l)
+		repair := e.Placement.newRepair(l)
 		assert.Equal(t, want, repair.store(repair.replace([]int32{int32(lost)})))
 	})
 }

@@ -81,8 +81,8 @@ func entrances(t *rapid.T, w written) map[string]core.Pair {
 	var in scenario.Input
 	in.Settings = typed
 	arguments := scenario.Load(in)
-	require.Len(t, arguments.Settings, 1)
-	require.Empty(t, arguments.Warnings)
+	require.Len(t, arguments.Input.Settings, 1)
+	require.Empty(t, arguments.Input.Warnings)
 
 	field, err := link.ReadSetting(w.name, w.text)
 	require.NoError(t, err)
@@ -100,7 +100,7 @@ func entrances(t *rapid.T, w written) map[string]core.Pair {
 	pasted, err := sheet.Report(table, sheet.Corrections{})
 	require.NoError(t, err)
 	return map[string]core.Pair{
-		"argument": arguments.Settings[0], "field": {Key: field.Key, Value: field.Value}, "link": {Key: w.key, Value: linked},
+		"argument": arguments.Input.Settings[0], "field": {Key: field.Key, Value: field.Value}, "link": {Key: w.key, Value: linked},
 		"Markdown block": link.WithKeys(typed)[0], "cell": cell, "pasted cell": pasted.Rows[0].Settings[0], "Go API": {Key: w.key, Value: w.text},
 	}
 }

@@ -29,7 +29,7 @@ func load(service, arguments string) *scenario.Scenario {
 
 func settingsOf(s *scenario.Scenario) string {
 	var all []string
-	for _, p := range s.Settings {
+	for _, p := range s.Input.Settings {
 		all = append(all, p.Key+"="+p.Value)
 	}
 	return strings.Join(all, " ")
@@ -37,7 +37,7 @@ func settingsOf(s *scenario.Scenario) string {
 
 // isSilent reports whether the settings were read without a message.
 func isSilent(s *scenario.Scenario) bool {
-	return len(s.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Settings, func(p core.Pair) bool {
+	return len(s.Input.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool {
 		_, err := notation.Read(p.Key, p.Value)
 		return err != nil
 	})
@@ -119,7 +119,7 @@ func TestNamesThatKafkaIgnores(t *testing.T) {
 		}
 		s := load("", argument)
 		assert.Equal(t, want, s.IgnoredKeys(), argument)
-		assert.Len(t, s.Settings, 1, argument)
+		assert.Len(t, s.Input.Settings, 1, argument)
 
 		state, _ := link.Parse(argument)
 		state, _ = link.Parse(state.String())

@@ -26,7 +26,7 @@ func brokerChanges(before, after *side) (all []changes.Brokers) {
 			all = append(all, changes.Brokers{Key: key, Before: from, After: to})
 		}
 	}
-	counted := !before.BrokersAssumed() && !after.BrokersAssumed()
+	counted := !before.Description.BrokersAssumed() && !after.Description.BrokersAssumed()
 	add("brokers", counted, int64(len(old.Brokers)), int64(len(now.Brokers)))
 	if old.Disk() > 0 && now.Disk() > 0 {
 		add("disk", true, int64(old.Disk()), int64(now.Disk()))
@@ -84,7 +84,7 @@ func defaultTopic(d *cluster.Description) *state {
 // time limits such a topic. A limit that the change sets or alters always counts. It returns the names of those topics.
 func ignoreLooseLimit(before, after *side) map[string]bool {
 	largest := units.Bytes(0)
-	for _, b := range slices.Concat(before.Brokers, after.Brokers) {
+	for _, b := range slices.Concat(before.Description.Brokers, after.Description.Brokers) {
 		for _, dir := range b.Dirs {
 			largest = max(largest, dir.Size)
 		}

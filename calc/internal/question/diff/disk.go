@@ -215,7 +215,7 @@ func (r *Result) brokersOf(before, after *side) (old, now usage.Cluster) {
 	now = cluster.BrokersOf(after.Description)
 	isOutside := func(t *state) bool { return !isWithin(t.Assignment, now) }
 	// A listing may show some brokers only through topics whose partition count changes.
-	if len(before.Brokers) > 0 && !after.relocates && slices.ContainsFunc(before.topics, isOutside) {
+	if len(before.Description.Brokers) > 0 && !after.relocates && slices.ContainsFunc(before.topics, isOutside) {
 		disk := now.Disk()
 		now.Brokers = old.Resized(max(len(old.Brokers), len(now.Brokers))).Brokers
 		if disk != old.Disk() {
@@ -406,8 +406,8 @@ func peaks(e *usage.Evaluation, survive usage.Failure) ([]Dir, error) {
 		return nil, placementError(err)
 	}
 	var dirs []Dir
-	for i, dir := range e.Dirs {
-		id := e.Brokers[dir.Broker].ID
+	for i, dir := range e.Placement.Dirs {
+		id := e.Placement.Brokers[dir.Broker].ID
 		one := Dir{Broker: id, Path: dir.Path, Peak: peaks[i], Size: dir.Size}
 		if id == worst.Broker && dir.Path == worst.Path {
 			one.Peak, one.lost = max(one.Peak, worst.Peak), worst.Failure

@@ -290,7 +290,7 @@ func (r *Result) settingsFor(topics []*state) (next gap.Next) {
 		switch {
 		case s.lacksKeys():
 			add(name, "topic.keys=N")
-		case s.grows, s.staysEndless() && r.change.After.Horizon == 0,
+		case s.grows, s.staysEndless() && r.change.After.Description.Horizon == 0,
 			r.Disk == nil && !s.log.Compact && s.figure().Basis == Unbounded: // no disk shows that it grows without end
 			add("", "horizon=TIME")
 		}

@@ -20,7 +20,7 @@ import (
 func (r *Result) Sides() (today, changed *scenario.Scenario) {
 	after := r.change.After
 	canFail := r.Disk != nil || after.Service.Offer != nil || cluster.HasUploadQuota(after.Description) || cluster.NamesBrokers(after.Description)
-	if len(after.Topics) == 0 || !canFail {
+	if len(after.Description.Topics) == 0 || !canFail {
 		return nil, nil
 	}
 	r.facts.IsEmpty = r.isEmpty()
@@ -28,7 +28,7 @@ func (r *Result) Sides() (today, changed *scenario.Scenario) {
 }
 
 // StartsEmpty reports whether the cluster has no topic before the change.
-func (r *Result) StartsEmpty() bool { return len(r.change.Before.Topics) == 0 }
+func (r *Result) StartsEmpty() bool { return len(r.change.Before.Description.Topics) == 0 }
 
 // RaisesUsage reports whether some disk can get fuller by more than a negligible amount.
 func (r *Result) RaisesUsage() bool {
@@ -60,10 +60,10 @@ func (r *Result) JudgedBy(c *fit.Cluster) {
 	if d == nil {
 		return
 	}
-	if c.CountsGrowth() && c.DiskUsed() != "" { // the growth says how today's usage goes on
+	if c.CountsGrowth() && c.Disks.Scenario.Input.DiskUsed() != "" { // the growth says how today's usage goes on
 		r.Assumed = slices.DeleteFunc(slices.Clone(r.Assumed), func(a core.Assumption) bool { return a.Key == "today" })
 	}
-	reached := func(c *fit.Cluster) units.Bytes { return c.Bar(c.Worst, units.Never).Enlarged.AtPeak }
+	reached := func(c *fit.Cluster) units.Bytes { return c.Disks.Bar(c.Worst, units.Never).Enlarged.AtPeak }
 	if d.After.sizeAtPeak, d.Fullest.sizeAtPeak = reached(c), reached(c); c.Baseline != nil {
 		d.Before.sizeAtPeak = reached(c.Baseline)
 	}

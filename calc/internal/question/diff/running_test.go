@@ -94,7 +94,7 @@ func TestEachMeasuredVolumeGetsItsOwnNewSize(t *testing.T) {
 		_, change, err := c.Load(formats.ReadFiles)
 		require.NoError(t, err, name)
 		var sizes []units.Bytes
-		for _, b := range change.After.Brokers {
+		for _, b := range change.After.Description.Brokers {
 			sizes = append(sizes, b.Dirs[0].Size/units.GiB)
 		}
 		assert.Equal(t, c.want, sizes, name)

@@ -79,17 +79,17 @@ const maxProblems = 100
 // newSide resolves and validates the settings of every topic. configs has those that are resolved already.
 func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 	s := &side{Cluster: c, byName: map[string]*state{}, defaults: defaultTopic(c.Description)}
-	inherited := fmt.Sprintf("%v %q", c.Version, c.Settings)
+	inherited := fmt.Sprintf("%v %q", c.Description.Version, c.Description.Settings)
 	var own []*config       // of each of c.Topics
 	var unresolved []*state // the first topic with each new config
 	replicas := int64(0)
-	for _, t := range c.Topics {
+	for _, t := range c.Description.Topics {
 		replicas = intmath.Add(replicas, intmath.MulDiv(int64(t.Partitions)*int64(max(t.Replication, 1)), int64(max(t.Count, 1)), 1))
 		if replicas > cluster.MaxReplicas {
 			return nil, &cluster.Problem{Place: t.Place, Topic: t.Name,
 				Text: fmt.Sprintf("topic %q: the cluster would exceed the limit of %d replicas", t.Name, cluster.MaxReplicas)}
 		}
-		in := c.TopicInput(&t)
+		in := c.Description.TopicInput(&t)
 		key := fmt.Sprintf("%s %q", inherited, t.Settings)
 		for unknown := range in.Unknown() {
 			key += unknown
@@ -112,12 +112,12 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 	}
 	parallel.For(len(unresolved), nil, func(i int) { *unresolved[i].config = *resolve(unresolved[i].input) })
 	var problems []error
-	for i, t := range c.Topics {
+	for i, t := range c.Description.Topics {
 		for _, p := range own[i].problems {
 			problems = append(problems, settingProblem(c.Description, &t, p))
 		}
 	}
-	if len(c.Topics) == 0 {
+	if len(c.Description.Topics) == 0 {
 		for _, p := range s.defaults.problems {
 			problems = append(problems, &cluster.Problem{Text: p.Error(), Setting: p.Key})
 		}

@@ -25,7 +25,7 @@ func (r *Result) simulate(before, after *side, topics []Topic, progress func(don
 		old = append(old, t.before)
 		now = append(now, t.after)
 	}
-	if len(before.Changes)+len(after.Changes) > 0 {
+	if len(before.Description.Changes)+len(after.Description.Changes) > 0 {
 		r.Warnings = append(r.Warnings, "the sizes of the topics leave out the steps of the cluster description")
 	}
 
@@ -77,7 +77,7 @@ func (r *Result) handOver(before, after *side, topics []Topic, progress func(don
 	r.baseline.Brokers = cluster.BrokersOf(before.Description)
 	startFromToday := func(on *side, states []*state) *cluster.Delta {
 		d := on.describing(states)
-		d.Brokers = on.Brokers
+		d.Brokers = on.Description.Brokers
 		r.baseline.HandOver(d)
 		for i, s := range states {
 			s.Topic = d.Topics[i]
@@ -104,7 +104,7 @@ func (s *side) describing(topics []*state) *cluster.Description {
 
 // isSimulated reports whether a topic has a throughput, and either a horizon or a steady state to simulate.
 func (s *state) isSimulated(on *side) bool {
-	return s.HasThroughput() && (on.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
+	return s.HasThroughput() && (on.Description.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
 }
 
 // sizeOf adds up the settled peaks of all replicas of some partitions. The result leaves room for differences.

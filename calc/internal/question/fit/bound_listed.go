@@ -51,7 +51,7 @@ func (b bounded) freedForAWhile() (_ units.Bytes, replicas int) {
 			dips[t.Name], replicas = true, min(cmp.Or(replicas, t.Replication), t.Replication)
 		}
 	}
-	relief, all := max(b.ifAlwaysSettled(func(t usage.Topic) bool { return dips[t.Name] }), 0), b.e.Used.Total()
+	relief, all := max(b.ifAlwaysSettled(func(t usage.Topic) bool { return dips[t.Name] }), 0), b.e.Placement.Used.Total()
 	return units.Bytes(intmath.MulDiv(int64(all), int64(relief), int64(max(b.counted(all), 1)))), replicas
 }
 
@@ -69,7 +69,7 @@ func (asUneven) Phrase(w brief.Words) brief.Phrase {
 
 // ofListedDisks returns the doubts about where the data of a list is.
 func (b bounded) ofListedDisks() []doubt {
-	u, settled, scan := b.e.Used, b.e.Workload.Settled(), gap.Run("partsize scan")
+	u, settled, scan := b.e.Placement.Used, b.e.Workload.Settled(), gap.Run("partsize scan")
 	unexplained := max(b.Most-b.Counted, 0) // what the figures lack of the bound
 	// avoided is what the named topics lack, if compared with the unexplained space. capped is its part that the figures keep off the fullest disk.
 	var stored, avoided, capped units.Bytes
@@ -99,7 +99,7 @@ func (b bounded) ofListedDisks() []doubt {
 	explained := int64(total) - rest
 	possible, least := intmath.Mul(int64(slices.Max(u.ByLevel(total))-excess), int64(len(u.Levels))), b.even(avoided)
 	uneven := doubt{clause: asUneven{}, gap: ListedGap("the topics on the fullest disk", "", scan)}
-	moves := b.e.EvensOut() || b.e.Balanced
+	moves := b.e.Placement.EvensOut() || b.e.Placement.Balanced
 	if excess > 0 && possible < explained && b.atMost(avoided) > least {
 		least = units.Bytes(intmath.MulDiv(int64(least), possible, explained))
 		uneven = doubt{clause: b.Say("the fullest broker's excess belongs to these topics"), gap: ListedGap("why the disks differ", "", scan), evidence: brief.Excess(excess)}
@@ -111,10 +111,10 @@ func (b bounded) ofListedDisks() []doubt {
 		moved.clause, moved.gap = b.Say("the moves also even out the other disks"), ListedGap("moves between the remaining brokers", "", gap.Advise(balancedSetting))
 	} else if excess > 0 && moved.more == 0 && moves { // no replicas explain it, so no move takes it away
 		all := intmath.Add(stored, intmath.Add(avoided, unexplained))
-		unmoved := slices.Max(u.ByLevel(all)) - b.e.OnFullest(onAverage(all, b.e, usage.Case{Fullest: b.worst.Fullest}))
+		unmoved := slices.Max(u.ByLevel(all)) - b.e.Placement.OnFullest(onAverage(all, b.e, usage.Case{Fullest: b.worst.Fullest}))
 		among := total // the figures spread it with this data
-		if b.e.HasUnequalRacks() {
-			among = max(total/units.Bytes(len(b.e.Racks())), slices.Max(u.ByLevel(total)))
+		if b.e.Placement.HasUnequalRacks() {
+			among = max(total/units.Bytes(len(b.e.Placement.Racks())), slices.Max(u.ByLevel(total)))
 		}
 		spread := units.Bytes(intmath.MulDiv(int64(b.counted(all)), int64(excess), int64(max(among, 1))))
 		moved.more, moved.evidence = max(min(excess-spread, unmoved), 0), brief.Excess(excess)
@@ -126,7 +126,7 @@ func (b bounded) ofListedDisks() []doubt {
 
 // ofAddedReplicas returns what the fullest disk gains if it gets its even share of further replicas. The figures give it at most one copy of all data.
 func (b bounded) ofAddedReplicas(stored units.Bytes) units.Bytes {
-	u := b.e.Used
+	u := b.e.Placement.Used
 	var added units.Bytes
 	for _, t := range b.e.Workload.Topics {
 		name := cmp.Or(t.Name, cluster.DefaultTopic)
@@ -136,7 +136,7 @@ func (b bounded) ofAddedReplicas(stored units.Bytes) units.Bytes {
 		}
 		added = intmath.Add(added, units.Bytes(intmath.Mul(int64(held.OneCopy()), int64(max(t.Replication-held.Replication, 0)))))
 	}
-	if total := u.Total() - u.Overstated; added > 0 && !b.e.EvensOut() && !b.e.Balanced && len(b.e.Dirs) == len(u.Levels) {
+	if total := u.Total() - u.Overstated; added > 0 && !b.e.Placement.EvensOut() && !b.e.Placement.Balanced && len(b.e.Placement.Dirs) == len(u.Levels) {
 		onEach := intmath.Add(intmath.Mul(int64(slices.Max(u.ByLevel(total))), int64(len(u.Levels))), int64(added))
 		return max(units.Bytes(intmath.MulDiv(int64(b.even(stored)), onEach, int64(intmath.Add(total, added))))-b.counted(stored), 0)
 	}
@@ -145,8 +145,8 @@ func (b bounded) ofAddedReplicas(stored units.Bytes) units.Bytes {
 
 // ofSurvivors returns what other files can add after a failure that leaves each broker one copy of all data. The figures make those equally full.
 func (b bounded) ofSurvivors(data units.Bytes) units.Bytes {
-	if lost := b.e.LeavesOneCopy(b.worst.Failure); lost > 0 && !b.e.Balanced {
-		return max(b.e.Used.AfterDrain(b.even(data), len(b.e.Dirs)-lost)-b.even(data), 0)
+	if lost := b.e.Placement.LeavesOneCopy(b.worst.Failure); lost > 0 && !b.e.Placement.Balanced {
+		return max(b.e.Placement.Used.AfterDrain(b.even(data), len(b.e.Placement.Dirs)-lost)-b.even(data), 0)
 	}
 	return 0
 }

@@ -13,7 +13,7 @@ import (
 // selected topic, that is the answer.
 func AddExpiredInLog(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
 	behind := map[string]units.Millis{}
-	for _, f := range s.Inventory.Files {
+	for _, f := range s.Input.Inventory.Files {
 		if f.Document == nil || f.Document.Config == nil {
 			continue
 		}
@@ -21,16 +21,16 @@ func AddExpiredInLog(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions)
 			behind[e.Topic] = max(behind[e.Topic], units.Millis(e.ExpiredAge))
 		}
 	}
-	for i := range o.Topics {
-		t := &o.Topics[i]
-		if i == o.Selected && behind[t.Name] == 0 && !t.HasThroughput() && len(s.Settings) == 0 {
+	for i := range o.Description.Topics {
+		t := &o.Description.Topics[i]
+		if i == o.Selected && behind[t.Name] == 0 && !t.HasThroughput() && len(s.Input.Settings) == 0 {
 			addLoggedReason(d, s, t.Name)
 		}
 		if behind[t.Name] == 0 || o.Selected >= 0 && i != o.Selected {
 			continue
 		}
 		fact := explain.OldTimestamps{Behind: behind[t.Name], Retention: cluster.LogOf(o.Description, t).RetentionMs}
-		switch stamp, _ := o.TopicInput(t).KafkaValue("message.timestamp.type"); {
+		switch stamp, _ := o.Description.TopicInput(t).KafkaValue("message.timestamp.type"); {
 		case fact.Retention < 0 || stamp == "LogAppendTime": // the settings have changed since
 		case i == o.Selected:
 			e := inPlaceOfAnswer(d, brief.Loss, fact)
@@ -46,7 +46,7 @@ func AddExpiredInLog(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions)
 
 // addLoggedReason answers with the reason for a topic's deletions, if a broker's log has one.
 func addLoggedReason(d *brief.Draft, s *scenario.Scenario, topic string) {
-	if fact, logged := why.LoggedDeletion(s.Inventory, topic); logged {
+	if fact, logged := why.LoggedDeletion(s.Input.Inventory, topic); logged {
 		e := inPlaceOfAnswer(d, brief.Cause, fact)
 		e.Causes = fact.Explain(d.Words()).Causes
 		e.Says = d.Answer().Headline

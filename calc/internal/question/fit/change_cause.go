@@ -30,7 +30,7 @@ func (c *Cluster) isChanged(topic *cluster.Topic) bool {
 
 // isNew reports whether the input shows that a topic does not exist yet.
 func (c *Cluster) isNew(t *cluster.Topic) bool {
-	return slices.Contains(c.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)
+	return slices.Contains(c.Disks.Scenario.Input.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)
 }
 
 // changedShare returns the part of the fullest disk that the changed topics use. It is nil if the change is for none or for nearly all of the
@@ -65,7 +65,7 @@ func (c *Cluster) changedShare() brief.Part {
 
 // namesInChange reports whether the change has more for a topic than the factor for all.
 func (c *Cluster) namesInChange(t cluster.TopicChange) bool {
-	hasOwnFactor := link.Pairs(c.Factors()).Get(t.Name+":throughput") != ""
+	hasOwnFactor := link.Pairs(c.Disks.Scenario.Input.Factors()).Get(t.Name+":throughput") != ""
 	return t.Was == nil || t.Log != t.Old || hasOwnFactor || !cluster.IsRescaled(t.Topic)
 }
 

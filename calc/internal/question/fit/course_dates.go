@@ -13,10 +13,10 @@ import (
 func (c *Cluster) drawDates(course *usage.Course) {
 	course.AboveAt, course.FullAt = c.aboveAt(), units.Never
 	switch worst := c.outlook.worst; {
-	case c.growth == nil && c.Baseline != nil && !c.isInstance() && c.fromToday().Way != nil:
+	case c.Disks.growth == nil && c.Baseline != nil && !c.isInstance() && c.fromToday().Way != nil:
 		course.AboveAt = c.fromToday().Way.AboveFrom
 	case worst.Logs.Failure != usage.NoFailure && worst.Logs.Size > 0:
-		course.AboveAt = worst.Reaches(c.limit().Of(worst.Logs.Size) + 1)
+		course.AboveAt = worst.Reaches(c.Disks.limit().Of(worst.Logs.Size) + 1)
 	}
 	if course.AboveAt != units.Never {
 		course.Above = format.Date(course.AboveAt)
@@ -28,12 +28,12 @@ func (c *Cluster) drawDates(course *usage.Course) {
 	if c.Baseline != nil {
 		verdict = c.fromToday().Qualify(verdict)
 	}
-	if full, fills := verdict.Fact.(brief.FillsUp); fills && (c.growth == nil || !c.isInstance()) {
-		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Units}).Capital()
+	if full, fills := verdict.Fact.(brief.FillsUp); fills && (c.Disks.growth == nil || !c.isInstance()) {
+		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Disks.Units}).Capital()
 	}
 	c.drawAutoscaling(course)
 	c.drawThreshold(course)
-	if c.growth != nil {
+	if c.Disks.growth != nil {
 		c.drawEndOfGrowth(course)
 	}
 }

@@ -16,14 +16,14 @@ func (c *Cluster) Dates() brief.Dates {
 		return brief.Dates{}
 	}
 	full := units.Never
-	if c.growth != nil {
+	if c.Disks.growth != nil {
 		full = c.growthDates().Full
 	}
 	if o.end != nil {
 		full = o.end.At
 	}
 	dates := datesOf(full, c.aboveAt(), c.HoldsUntil() > 0 || c.Fails())
-	if c.Baseline != nil && c.growth == nil {
+	if c.Baseline != nil && c.Disks.growth == nil {
 		dates = c.fromToday().dated(dates)
 	}
 	return dates
@@ -31,12 +31,12 @@ func (c *Cluster) Dates() brief.Dates {
 
 // aboveAt returns when the first disk passes the usage limit in normal operation, or Never.
 func (c *Cluster) aboveAt() units.Millis {
-	if c.growth != nil {
-		return c.growth.aboveAt
+	if c.Disks.growth != nil {
+		return c.Disks.growth.aboveAt
 	}
 	above := units.Never
 	for _, disk := range c.outlook.disks {
-		above = min(above, c.passesLimit(disk, c.result.Span))
+		above = min(above, c.Disks.passesLimit(disk, c.result.Span))
 	}
 	return usage.NotBeforeLoad(above, c.result.Span, cluster.LoadStarts(c.input.Description))
 }
@@ -46,7 +46,7 @@ func (t *Topic) dates(before *Topic) brief.Dates {
 	if t.Worst.Size == 0 || !t.input.HasThroughput() || t.Why().AssumesKeys() {
 		return brief.Dates{}
 	}
-	dates := datesOf(t.fullAt(), t.passesLimit(t.Normal.Fullest, t.placed.Span), t.HoldsUntil() > 0 || t.Fails())
+	dates := datesOf(t.fullAt(), t.Disks.passesLimit(t.Normal.Fullest, t.placed.Span), t.HoldsUntil() > 0 || t.Fails())
 	if before != nil {
 		dates = t.fromToday(before).dated(dates)
 	}

@@ -37,13 +37,13 @@ func (c *Cluster) findEvent() *brief.Event {
 	}
 	from := c.fromToday()
 	e := &brief.Event{
-		Stages: r.stages(), Restore: c.Restore(), Limit: c.limit(), Enlarged: c.sizes,
+		Stages: r.stages(), Restore: c.Restore(), Limit: c.Disks.limit(), Enlarged: c.Disks.sizes,
 		MaxSize: r.future.Logs.Size, LoadEnds: r.delta.LoadEnds, IsUndated: !from.hasDates(), OnlyCuts: c.onlyCuts(),
 	}
 	for i := range e.Stages {
 		s := &e.Stages[i]
 		s.NeverFits = s.Kind == usage.StageRestore && e.Restore.Outcome == brief.RestoreNever
-		if days := c.Calendar(); days.HasDate && !e.HidesTime(*s) {
+		if days := c.Disks.Scenario.Input.Calendar(); days.HasDate && !e.HidesTime(*s) {
 			s.Date = days.DayAfter(s.At)
 		}
 	}
@@ -59,8 +59,8 @@ func (c *Cluster) findEvent() *brief.Event {
 			e.Restore.Level = brief.Amount{Bytes: after.Used, Size: after.Size} // the search has tried another day
 		}
 		e.IsAtBest = slices.ContainsFunc(from.Topics(), func(t cluster.TopicChange) bool { return cluster.IsDiskUsage(t.Topic) && t.Dip().To > 0 })
-		if from.Settles && c.growth != nil && c.limit().Status(cut.Used, cut.Size) == brief.OK {
-			e.BelowUntil = r.future.Staying(r.cutLogs).Reaches(c.limit().Of(cut.Size) + 1)
+		if from.Settles && c.Disks.growth != nil && c.Disks.limit().Status(cut.Used, cut.Size) == brief.OK {
+			e.BelowUntil = r.future.Staying(r.cutLogs).Reaches(c.Disks.limit().Of(cut.Size) + 1)
 		}
 	default: // it is after the horizon
 		return nil
@@ -75,16 +75,16 @@ func (c *Cluster) findEvent() *brief.Event {
 // the change that needs more room keeps the headline. So do a disk that is full already, a failure and autoscaling, which have their own words,
 // and a horizon that ends before the load has expired.
 func (r *stageReader) isAboutEvent(e *brief.Event) bool {
-	level, end := r.level(), r.outlook.end
-	if level.Size == 0 || level.Failure != usage.NoFailure || r.IsAutoscaled() || r.fullNow || end != nil && end.At == 0 ||
-		r.delta.LoadExpires > r.result.Horizon || e.IsUndated || r.delta.Unknown != nil || cluster.KeysAssumed(r.result) || r.isInstance() {
+	level, end := r.cluster.level(), r.cluster.outlook.end
+	if level.Size == 0 || level.Failure != usage.NoFailure || r.cluster.IsAutoscaled() || r.cluster.fullNow || end != nil && end.At == 0 ||
+		r.delta.LoadExpires > r.cluster.result.Horizon || e.IsUndated || r.delta.Unknown != nil || cluster.KeysAssumed(r.cluster.result) || r.cluster.isInstance() {
 		return false
 	}
 	if e.LoadEnds == 0 && end != nil && end.At <= r.restoreAt {
 		return false
 	}
 	const rounding = 10 // per mille
-	highest, without := format.Permille(level.Peak, level.Size), r.futureWithoutChange().Peak()
+	highest, without := format.Permille(level.Peak, level.Size), r.cluster.futureWithoutChange().Peak()
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil && (e.Full != nil || highest <= format.Permille(peak.Used, peak.Size)+rounding/2) {
 		return true
 	}
@@ -93,8 +93,8 @@ func (r *stageReader) isAboutEvent(e *brief.Event) bool {
 
 // anyway returns the dates that the disks have apart from the event.
 func (r *stageReader) anyway(e *brief.Event) brief.Anyway {
-	dates, size := r.Dates(), r.future.Logs.Size
-	a := brief.Anyway{Above: units.Never, Full: brief.FullAt{At: units.Never, Ceiling: r.outlook.ceiling}, Within: cmp.Or(r.Trend().Time, r.result.Horizon)}
+	dates, size := r.cluster.Dates(), r.future.Logs.Size
+	a := brief.Anyway{Above: units.Never, Full: brief.FullAt{At: units.Never, Ceiling: r.cluster.outlook.ceiling}, Within: cmp.Or(r.cluster.Trend().Time, r.cluster.result.Horizon)}
 	apart := func(date brief.Date, mark units.Bytes) units.Millis {
 		switch {
 		case !date.IsKnown:
@@ -102,17 +102,17 @@ func (r *stageReader) anyway(e *brief.Event) brief.Anyway {
 		case e.LoadEnds > 0 && r.delta.LoadStarts <= date.At && date.At <= e.Stages.Ends():
 			date.At = r.future.WithoutLoad(r.delta.LoadStarts, e.Stages.Ends()).Reaches(mark)
 		}
-		if date.At > a.Within && (r.growth == nil || r.isDistant(date.At) || r.outlastsLoad(date.At)) {
+		if date.At > a.Within && (r.cluster.Disks.growth == nil || r.cluster.isDistant(date.At) || r.cluster.outlastsLoad(date.At)) {
 			return units.Never
 		}
 		return date.At
 	}
-	a.Full.At = apart(dates.Full, r.outlook.ceiling.Of(size))
+	a.Full.At = apart(dates.Full, r.cluster.outlook.ceiling.Of(size))
 	// A restore that takes a disk above the limit is the cause of that date.
-	if last := e.Stages[len(e.Stages)-1]; e.LoadEnds > 0 || r.limit().Status(last.Used, last.Size) == brief.OK {
-		a.Above = apart(dates.AboveLimit, r.limit().Of(size)+1)
+	if last := e.Stages[len(e.Stages)-1]; e.LoadEnds > 0 || r.cluster.Disks.limit().Status(last.Used, last.Size) == brief.OK {
+		a.Above = apart(dates.AboveLimit, r.cluster.Disks.limit().Of(size)+1)
 	}
-	if deadline := r.Deadline(); deadline != nil {
+	if deadline := r.cluster.Deadline(); deadline != nil {
 		a.IsAsToday = format.Date(deadline.At) == format.Date(a.Full.At)
 	}
 	return a
@@ -120,18 +120,18 @@ func (r *stageReader) anyway(e *brief.Event) brief.Anyway {
 
 // onlyCuts reports whether a comparison does nothing but lower retention limits.
 func (c *Cluster) onlyCuts() bool {
-	delta, today := cluster.DeltaOf(c.input.Description), c.BeforeChange()
-	if delta == nil || today == nil || delta.LoadEnds > 0 || c.Factors() != nil || c.Cluster.Capacity() != delta.Start.Capacity {
+	delta, today := cluster.DeltaOf(c.input.Description), c.Disks.Scenario.BeforeChange()
+	if delta == nil || today == nil || delta.LoadEnds > 0 || c.Disks.Scenario.Input.Factors() != nil || c.Disks.Cluster.Capacity() != delta.Start.Capacity {
 		return false
 	}
-	if !slices.EqualFunc(c.Files, today.Files, func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }) {
+	if !slices.EqualFunc(c.Disks.Scenario.Input.Files, today.Input.Files, func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }) {
 		return false // no setting shows what else they change
 	}
 	isOther := func(p core.Pair) bool {
 		key := names.WithoutTopic(p.Key)
 		return key != "horizon" && !strings.Contains(key, "retention.")
 	}
-	return !slices.ContainsFunc(slices.Concat(c.SettingsSince(today), c.DroppedSince(today)), isOther) && delta.OnlyLowersLimits()
+	return !slices.ContainsFunc(slices.Concat(c.Disks.Scenario.SettingsSince(today), c.Disks.Scenario.DroppedSince(today)), isOther) && delta.OnlyLowersLimits()
 }
 
 // addEvent makes the stages the rows of a comparison.
@@ -150,7 +150,7 @@ func (c *Cluster) addEvent(d *brief.Draft) {
 	if len(d.Bars) > 0 {
 		d.Rows = e.Rows(d.Words(), d.Rows)
 	}
-	if peak := e.Stages.Of(usage.StagePeak); peak != nil && d.Transition != nil && c.growth != nil {
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && d.Transition != nil && c.Disks.growth != nil {
 		d.Transition.GrownPeak, d.Transition.GrownPeakAt = peak.Used, peak.At
 	}
 	if e.Leads && !e.Anyway.IsInTime() {

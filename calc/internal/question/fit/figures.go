@@ -21,7 +21,7 @@ import (
 
 // figures returns the figures that the headline, the findings and the bar do not have.
 func (t *Topic) figures(answer *why.Answer) layout.Table {
-	a, size := t.answer, t.Units.Size
+	a, size := t.answer, t.Disks.Units.Size
 	replica := outcome.ReplicaPeak(a)
 	log := a.Scenario.Log()
 	table := layout.Table{Indented: true, Remarks: true, Rows: [][]string{{"One partition", size(replica), "at its peak"}}}
@@ -88,7 +88,7 @@ func (t *Topic) asksForRoll(answer *why.Answer) bool {
 
 // addStay adds the highest age of a record.
 func (t *Topic) addStay(table *layout.Table) {
-	offer := t.Scenario.Offer()
+	offer := t.Disks.Scenario.Offer()
 	isCleaned := offer != nil && offer.Cleans
 	if _, leads := untilFull(brief.Cleanup{}, &t.answer.Scenario); isCleaned && leads { // see [AddCleanup]
 		return

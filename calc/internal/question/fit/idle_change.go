@@ -25,7 +25,7 @@ func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []stri
 		changed = append(changed, key)
 		reasons = append(reasons, brief.Title(setting.Why))
 	}
-	if changed != nil && len(after.Files) == len(before.Files) {
+	if changed != nil && len(after.Input.Files) == len(before.Input.Files) {
 		e := inPlaceOfAnswer(d, brief.Risk, changed)
 		e.Causes = slices.Compact(reasons)
 		d.Add(e)

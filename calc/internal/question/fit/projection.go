@@ -29,7 +29,7 @@ func (c *Cluster) Projected() (fact brief.Part, fails bool) {
 	if r.Growing != nil {
 		growing = cluster.TopicList(r.Growing)
 	}
-	disk := brief.LogDir{Broker: p.Dir.Broker, Path: p.Dir.Path}.Phrase(brief.Words{Units: c.Units})
+	disk := brief.LogDir{Broker: p.Dir.Broker, Path: p.Dir.Path}.Phrase(brief.Words{Units: c.Disks.Units})
 	after := brief.Outgrown{At: p.Full}.Text(p.Full)
 	text := fmt.Sprintf("If the growth of %s continues, %s is full in about %s.", growing, disk, after)
 	if c.Worst.Failure != usage.NoFailure {

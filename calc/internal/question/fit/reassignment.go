@@ -58,8 +58,8 @@ func AddReplacement(d *brief.Draft, e *usage.Evaluation, fullest usage.Fullest) 
 
 // NothingMoves explains why a failure needs no room if every broker has every partition. Otherwise it returns nil.
 func NothingMoves(e *usage.Evaluation, survive usage.Failure) brief.Part {
-	lacksABroker := func(t usage.Topic) bool { return t.Replication < len(e.Brokers) }
-	if survive == usage.NoFailure || len(e.Brokers) < 2 || slices.ContainsFunc(e.Topics, lacksABroker) {
+	lacksABroker := func(t usage.Topic) bool { return t.Replication < len(e.Placement.Brokers) }
+	if survive == usage.NoFailure || len(e.Placement.Brokers) < 2 || slices.ContainsFunc(e.Topics, lacksABroker) {
 		return nil
 	}
 	return brief.OnEveryBroker(survive)

@@ -22,12 +22,12 @@ func isMeasured(d *brief.Draft) bool {
 // addRelief adds what balancing does to today's fullest disk. That holds whatever the input lacks about the future.
 // A comparison has the usage before and after its whole change instead.
 func (c *Cluster) addRelief(d *brief.Draft) {
-	if !c.Cluster.Balanced || c.Baseline != nil || c.Fails() || c.Worst.Failure != usage.NoFailure {
+	if !c.Disks.Cluster.Balanced || c.Baseline != nil || c.Fails() || c.Worst.Failure != usage.NoFailure {
 		return
 	}
 	before, after := cluster.FullestToday(c.result)
-	before.Size, after.Size = cmp.Or(c.sizes.Today, before.Size), cmp.Or(c.sizes.Today, after.Size)
-	drop := brief.Shift{Disk: c.Fullest(), From: levelOf(before), To: levelOf(after), Exact: true}
+	before.Size, after.Size = cmp.Or(c.Disks.sizes.Today, before.Size), cmp.Or(c.Disks.sizes.Today, after.Size)
+	drop := brief.Shift{Disk: c.Disks.Fullest(), From: levelOf(before), To: levelOf(after), Exact: true}
 	if drop.To.IsBelow(drop.From) && drop.Shows(d.Words()) {
 		d.Add(brief.Entry{Rank: brief.Risk, Holds: brief.Finding{Fact: drop}})
 	}
@@ -43,17 +43,17 @@ func (c *Cluster) ofRealDisk(verdict brief.Finding) brief.Finding {
 	if !isUsage || dir == nil || c.Worst.Failure != usage.NoFailure {
 		return verdict
 	}
-	if name := (brief.LogDir{Broker: dir.Broker}); !c.Cluster.Balanced {
-		if c.Fullest() == brief.FullestLogDir {
+	if name := (brief.LogDir{Broker: dir.Broker}); !c.Disks.Cluster.Balanced {
+		if c.Disks.Fullest() == brief.FullestLogDir {
 			name.Path = dir.Path
 		}
 		fact.Disk = name
 	}
 	verdict.Fact = fact
-	if c.limit().Status(fact.Bytes, c.Worst.Size) != brief.Tight || fact.Basis != brief.Peak {
+	if c.Disks.limit().Status(fact.Bytes, c.Worst.Size) != brief.Tight || fact.Basis != brief.Peak {
 		return verdict
 	}
-	above := brief.AboveLimit{Usage: fact, Limit: c.limit(), At: usage.FirstAt(dir.High, c.limit().Of(dir.Size)+1, c.result.Span)}
+	above := brief.AboveLimit{Usage: fact, Limit: c.Disks.limit(), At: usage.FirstAt(dir.High, c.Disks.limit().Of(dir.Size)+1, c.result.Span)}
 	if c.result.Growing != nil && usage.FirstAt(dir.High, fact.Bytes, c.result.Span) > c.result.Horizon/2 {
 		above.Until = c.result.Horizon
 	}
@@ -71,6 +71,6 @@ func (c *Cluster) recovers(sizes *usage.Workload, p *usage.Placement) bool {
 			later.Profiles[i] = usage.NewProfile(profile.High.From(int(units.Day/sizes.Span) + 1))
 		}
 	}
-	worst, err := usage.Evaluate(&later, p).Worst(usage.LogDir, c.Goals.OfDisks().Survive)
-	return err == nil && c.limit().Status(worst.Peak, worst.Size) == brief.OK
+	worst, err := usage.Evaluate(&later, p).Worst(usage.LogDir, c.Disks.Goals.OfDisks().Survive)
+	return err == nil && c.Disks.limit().Status(worst.Peak, worst.Size) == brief.OK
 }

@@ -16,7 +16,7 @@ func (t *Topic) Overruled() string {
 	if t.Crowded == nil || t.Crowded() == nil {
 		return ""
 	}
-	return OverruledBy(t.Offer())
+	return OverruledBy(t.Disks.Scenario.Offer())
 }
 
 // OverruledBy returns the clause of [Topic.Overruled] for a service.
@@ -26,7 +26,7 @@ func OverruledBy(service *provider.Service) string {
 
 // WithoutImitation returns the topic's settings without those that only imitate the cleanup of its service. No customer can set them.
 func (t *Topic) WithoutImitation(in core.Input) core.Input {
-	if t.Scenario == nil || t.Offer() == nil || !t.Offer().Cleans || t.KafkaDefaults || t.answer.Scenario.Log().Compact {
+	if t.Disks.Scenario == nil || t.Disks.Scenario.Offer() == nil || !t.Disks.Scenario.Offer().Cleans || t.Disks.Scenario.Input.KafkaDefaults || t.answer.Scenario.Log().Compact {
 		return in
 	}
 	for _, key := range []string{"segment.ms", "log.retention.check.interval.ms", "log.initial.task.delay.ms"} {

@@ -30,15 +30,15 @@ func (c *Cluster) answer(d *brief.Draft, verdict brief.Finding, topics int) (own
 	if isMixed {
 		atLeast.Basis = brief.Peak
 	}
-	given := why.NewCluster(c.input.Description, unknown, c.forWhy(c.Worst))
+	given := why.NewCluster(c.input.Description, unknown, c.Disks.forWhy(c.Worst))
 	given.Highest = cluster.Highest(c.result)
-	if survive := c.Goals.OfDisks().Survive; survive != usage.NoFailure && given.Highest > 0 && unknown.NothingKnown() {
-		endedBefore := !c.alive() // see [forFindings]
-		if after := cluster.HighestAfter(c.result, survive, func() bool { return endedBefore || c.alive() }); after < given.Highest {
+	if survive := c.Disks.Goals.OfDisks().Survive; survive != usage.NoFailure && given.Highest > 0 && unknown.NothingKnown() {
+		endedBefore := !c.Disks.alive() // see [forFindings]
+		if after := cluster.HighestAfter(c.result, survive, func() bool { return endedBefore || c.Disks.alive() }); after < given.Highest {
 			given.Highest, given.Lost = after, survive
 		}
 	}
-	if !c.Fails() && c.growth == nil { // an observed growth says more
+	if !c.Fails() && c.Disks.growth == nil { // an observed growth says more
 		own, answered = forAnyThroughput(d, given, topics > 1)
 	}
 	own.Rank = brief.Answer
@@ -103,7 +103,7 @@ func (c *Cluster) addUnknownKeys(own *brief.Entry, mayExcuse bool) {
 	} else if i := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LacksKeys(all, &t) }); i >= 0 {
 		name = all.Topics[i].Name
 	}
-	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "" && !c.IsDiskUsage(name))
+	keys := TopicKeysGap(name, len(all.Topics) > 1 && name != "" && !c.Disks.Scenario.Input.IsDiskUsage(name))
 	keys.Gap.MayExcuse = mayExcuse
 	keys.Gap.AtMost = c.mostOfNewKeys()
 	own.Despite = append(own.Despite, keys)
@@ -121,7 +121,7 @@ func TopicKeysGap(name string, several bool) brief.Open {
 // mostOfNewKeys returns what the compacted topics without a key count receive in the year after an assumed horizon. It is 0 unless
 // they are all running at a measured throughput.
 func (c *Cluster) mostOfNewKeys() (most units.Bytes) {
-	all, observed := c.input.Description, cluster.Observed(c.Inventory)
+	all, observed := c.input.Description, cluster.Observed(c.Disks.Scenario.Input.Inventory)
 	var later units.Millis
 	if !cluster.HorizonChosen(all) {
 		later = 365 * units.Day

@@ -81,9 +81,9 @@ func (d Disks) slowsUploads(name string, in core.Input, change []core.Pair) bool
 		return false
 	}
 	prefix := ""
-	if len(d.Topics)+len(d.Files) > 0 {
+	if len(d.Scenario.Input.Topics)+len(d.Scenario.Input.Files) > 0 {
 		prefix = name + ":"
 	}
-	changed, err := d.With(nil, ofTopic(prefix, change)).Cluster()
+	changed, err := d.Scenario.With(nil, ofTopic(prefix, change)).Cluster()
 	return err == nil && cluster.UploadBacklog(changed.Description, d.Cluster, d.Goals.OfDisks().Survive) != nil
 }

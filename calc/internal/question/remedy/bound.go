@@ -26,7 +26,7 @@ type bound struct {
 }
 
 func (v *verifier) attemptAtBound(settings []core.Pair, b *bound) *Fix {
-	change, changed := v.apply(settings)
+	change, changed := v.search.apply(settings)
 	if change == nil {
 		return nil
 	}
@@ -39,10 +39,10 @@ func (v *verifier) attemptAtBound(settings []core.Pair, b *bound) *Fix {
 		return nil
 	}
 	after := v.run(s, change)
-	if after == nil || after.Counts.Deletions == 0 || !b.holds(after) || after.Counts.MemoryMaps*v.Replicas > outcome.MapLimit {
+	if after == nil || after.Counts.Deletions == 0 || !b.holds(after) || after.Counts.MemoryMaps*v.search.Replicas > outcome.MapLimit {
 		return nil
 	}
-	return &Fix{Settings: change, Effect: b.promise, Change: v.sinceToday(effect.OfSettings(v.Simulated.Scenario.Input(), change...), change)}
+	return &Fix{Settings: change, Effect: b.promise, Change: v.search.sinceToday(effect.OfSettings(v.search.Simulated.Scenario.Input(), change...), change)}
 }
 
 // hasOnlyBounds reports whether the topic has neither a throughput nor scheduled changes.

@@ -131,7 +131,7 @@ func (s *Search) sizeLimits(further [][]core.Pair) (attempts [][]core.Pair) {
 		for _, i := range s.Own {
 			topics[i] = limited
 		}
-		size := infer.LargestSizeLimit(s.Placed, topics, s.Goals.Survive, brief.Limit(s.Goals.Limit()).Of(cmp.Or(s.InTime, s.Placed.Disk())))
+		size := infer.LargestSizeLimit(s.Placed, topics, s.Goals.Survive, brief.Limit(s.Goals.Limit()).Of(cmp.Or(s.InTime, s.Placed.Placement.Disk())))
 		if size == 0 {
 			continue
 		}

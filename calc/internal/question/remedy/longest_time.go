@@ -57,16 +57,16 @@ func unitOfRetention(t units.Millis) units.Millis {
 
 // withLongestTime raises the retention time of a fix for the disks, which is only an estimate. It returns any other fix as it is.
 func (v *verifier) withLongestTime(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p core.Pair) bool { return p.Key == v.localKey("retention.ms") })
+	i := slices.IndexFunc(fix.Settings, func(p core.Pair) bool { return p.Key == v.search.localKey("retention.ms") })
 	if i < 0 || !o.lastResort || !v.target.Kind.IsOfDisk() || fix.WorstAfter().Size == 0 {
 		return fix
 	}
-	low, high := TimeProbe{outcome.LocalRetention(fix.After.Log).Ms, fix.WorstAfter().Peak}, TimeProbe{Time: outcome.LocalRetention(v.Log).Ms}
+	low, high := TimeProbe{outcome.LocalRetention(fix.After.Log).Ms, fix.WorstAfter().Peak}, TimeProbe{Time: outcome.LocalRetention(v.search.Log).Ms}
 	if high.Time < 0 {
 		high.Time = 2 * low.Time
 	}
-	search := v.newVerifier(v.target) // the earlier attempts may have used up the budget
-	estimate, allowed := fix, brief.Limit(v.Goals.Limit()).Of(fix.WorstAfter().Size)
+	search := v.search.newVerifier(v.target) // the earlier attempts may have used up the budget
+	estimate, allowed := fix, brief.Limit(v.search.Goals.Limit()).Of(fix.WorstAfter().Size)
 	LongestTime(low, high, allowed, func(time units.Millis) (units.Bytes, bool) {
 		settings := slices.Clone(fix.Settings)
 		settings[i].Value = time.Text()

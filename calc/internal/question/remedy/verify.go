@@ -22,7 +22,7 @@ const (
 
 // verifier simulates the candidates for one finding.
 type verifier struct {
-	*Search
+	search    *Search
 	target    Problem
 	trials    int   // remaining simulations
 	events    int64 // remaining events
@@ -30,7 +30,7 @@ type verifier struct {
 }
 
 func (s *Search) newVerifier(target Problem) *verifier {
-	return &verifier{Search: s, target: target, trials: MaxTrials, events: max(maxEvents, 2*s.cost(s.Simulated.Scenario))}
+	return &verifier{search: s, target: target, trials: MaxTrials, events: max(maxEvents, 2*s.cost(s.Simulated.Scenario))}
 }
 
 // Fixes returns the fixes for a finding, the least harmful first. exhausted reports that a candidate was skipped for its cost.
@@ -97,7 +97,7 @@ func (v *verifier) best(o Option) (best *Fix) {
 
 // raisesPeak reports whether a fix adds more than 5 % to the peak of a partition.
 func (v *verifier) raisesPeak(fix *Fix) bool {
-	before := v.Peak.Allocated.Bytes
+	before := v.search.Peak.Allocated.Bytes
 	return fix.After.Peak.Allocated.Bytes-before > before/20
 }
 
@@ -108,12 +108,12 @@ func (v *verifier) attempt(settings []core.Pair, o Option) *Fix {
 	}
 	makesRoom := v.target.Kind == DiskFull || v.target.Kind == DiskTight
 	fix, resolved := v.trial(settings)
-	if resolved && !makesRoom && outcome.KeysAssumed(fix.After.Simulated) && !outcome.KeysAssumed(v.Simulated) {
+	if resolved && !makesRoom && outcome.KeysAssumed(fix.After.Simulated) && !outcome.KeysAssumed(v.search.Simulated) {
 		fix.Added = nil // with unique keys as a stand-in, the sizes say nothing about this fix
 		return fix
 	}
 	if fix != nil && o.needsSpace && (resolved || makesRoom) && fix.After.TooFull {
-		if larger := hardwareFixes(v.LargerDisk, fix.After); larger != nil {
+		if larger := hardwareFixes(v.search.LargerDisk, fix.After); larger != nil {
 			fix, resolved = v.trial(slices.Concat(settings, larger[0].Settings))
 		}
 	}
@@ -153,18 +153,18 @@ var retentionKeys = []string{"retention.ms", "retention.bytes", "cleanup.policy"
 
 // run simulates a change, unless the budget is used up.
 func (v *verifier) run(s core.Scenario, change []core.Pair) *Trial {
-	if v.trials == 0 || v.cost(s) > v.events {
+	if v.trials == 0 || v.search.cost(s) > v.events {
 		v.exhausted = true
 		return nil
 	}
 	v.trials--
-	v.events -= v.cost(s)
-	return v.Try(s, change)
+	v.events -= v.search.cost(s)
+	return v.search.Try(s, change)
 }
 
 // trial simulates some settings, or returns nil. resolved reports that the finding is gone.
 func (v *verifier) trial(settings []core.Pair) (fix *Fix, resolved bool) {
-	change, s := v.apply(settings)
+	change, s := v.search.apply(settings)
 	if change == nil {
 		return nil, false
 	}
@@ -172,14 +172,14 @@ func (v *verifier) trial(settings []core.Pair) (fix *Fix, resolved bool) {
 	if after == nil {
 		return nil, false
 	}
-	fix = &Fix{Settings: change, After: after, Until: after.GrowsAfter, Change: v.sinceToday(effect.OfRuns(v.Simulated, after.Simulated), change)}
+	fix = &Fix{Settings: change, After: after, Until: after.GrowsAfter, Change: v.search.sinceToday(effect.OfRuns(v.search.Simulated, after.Simulated), change)}
 	resolved = true
 	for _, p := range after.Problems {
 		switch {
 		case p.Kind == SizeLimits && !p.Warn: // it only informs
 		case p.Row == v.target.Row:
 			resolved = false
-		case !slices.ContainsFunc(v.Problems, func(old Problem) bool { return old.Row == p.Row && old.Warn == p.Warn }):
+		case !slices.ContainsFunc(v.search.Problems, func(old Problem) bool { return old.Row == p.Row && old.Warn == p.Warn }):
 			fix.Added = append(fix.Added, p)
 		}
 	}
@@ -191,7 +191,7 @@ func (v *verifier) isWorse(fix *Fix) bool {
 	if fix.OnlyHorizon() {
 		return false // a longer simulation reveals problems but causes none
 	}
-	before, after := v.Simulated.Disk, fix.After.Simulated.Disk
+	before, after := v.search.Simulated.Disk, fix.After.Simulated.Disk
 	if before != nil && after != nil && before.Full.At != units.Never && after.Full.At < before.Full.At-before.Full.At/100 {
 		return true
 	}

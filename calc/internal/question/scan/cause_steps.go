@@ -33,7 +33,7 @@ func (a *adviser) awaitCheck(c *cause) *FirstStep {
 	wait := c.topic.today.deletionTime()
 	step := a.removes(c, FirstWait,
 		fmt.Sprintf("Scan again in %s. The next retention check should free %s of %s, which brings the disk to %s.",
-			roundedUp(wait), a.Units.Size(c.today), c.topic.Name, a.levelWithout(c.today)),
+			roundedUp(wait), a.result.Units.Size(c.today), c.topic.Name, a.levelWithout(c.today)),
 		"If it does not, look for errors in the broker's log. Do not lower another retention meanwhile.")
 	step.within = wait
 	return step
@@ -102,7 +102,7 @@ func (a *adviser) endGrowth(c *cause) *FirstStep {
 // checkProducers returns the step for a topic whose traffic has jumped. room is its fallback.
 func (a *adviser) checkProducers(t *topic, room *FirstStep) *FirstStep {
 	step := &FirstStep{Kind: FirstCheck, Text: fmt.Sprintf("Check why the producers of %s write more, and stop or throttle them if that is not intended.", t.Name), within: byHand}
-	if ends := t.shape().RiseEnds(); 0 < ends && ends < a.Horizon { // room is for that forecast
+	if ends := t.shape().RiseEnds(); 0 < ends && ends < a.result.Horizon { // room is for that forecast
 		step.fallBackOn(room, "if the rise ends within %s, %s", format.SpellOut(format.RoundedDown(ends))) //text:yes
 		return step
 	}
@@ -135,11 +135,11 @@ func (a *adviser) checkCleaner(c *cause) *FirstStep {
 		"Do not delete the topic's files, which hold current state.")
 	step.asks = len(step.Commands) > 0 // the output of the commands is further input
 	// A log cleaner that is switched off logs no error. Only collect.sh or a live scan would have shown that config.
-	if step.asks && !a.model.hasCompleteFile(a.d.dir.Broker) && a.model.BootstrapServer == "" {
+	if step.asks && !a.result.model.hasCompleteFile(a.d.dir.Broker) && a.result.model.BootstrapServer == "" {
 		step.Text = sentences(step.Text, "If there are none, check that log.cleaner.enable is not false.")
 	}
 	if room := a.roomForCleaner(c.topic); room > 0 {
-		step.Note = sentences(step.Note, fmt.Sprintf("Make %s of room before any restart, because a start on a full disk can erase records.", a.Units.Size(room)))
+		step.Note = sentences(step.Note, fmt.Sprintf("Make %s of room before any restart, because a start on a full disk can erase records.", a.result.Units.Size(room)))
 	}
 	return step
 }
@@ -148,7 +148,7 @@ func (a *adviser) checkCleaner(c *cause) *FirstStep {
 // it frees anything, for which this allows two segments. A disk of unknown capacity gets 0.
 func (a *adviser) roomForCleaner(t *topic) units.Bytes {
 	v, segment := a.d.dir.volume, t.today.log.SegmentBytes
-	if room := a.Units.Up(sum(segment, segment)); v.total > 0 && v.usable < room {
+	if room := a.result.Units.Up(sum(segment, segment)); v.total > 0 && v.usable < room {
 		return room
 	}
 	return 0
@@ -190,20 +190,20 @@ func (a *adviser) rollSegments(c *cause) *FirstStep {
 func (a *adviser) compactSooner(c *cause, key string, value units.Millis) *FirstStep {
 	t, p := c.topic, a.planner
 	loss := fmt.Sprintf("the older values of each key of %s", t.Name)
-	change, allowed := p.alterTopic(p.printer(), p.adviceOn(t.Topic), loss, core.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
+	change, allowed := p.model.alterTopic(p.printer(), p.model.adviceOn(t.Topic), loss, core.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
 	// Compaction deletes older values, so the rules for a deletion apply: the topic's storage must be known, and no output that was
 	// skipped or only guessed to be this broker's may affect it.
-	if !allowed || a.model.readingObstacle(t) != "" {
+	if !allowed || a.result.model.readingObstacle(t) != "" {
 		return a.makeRoom()
 	}
 	step := a.removes(c, FirstCompact, fmt.Sprintf("Lower %s of %s to %s, so that the log cleaner compacts it.", key, t.Name, format.Duration(value)))
 	step.Loss = "Every key keeps its latest value, but consumers that are behind lose older values."
 	step.Settings = []string{fmt.Sprintf("%s:%s=%s", t.Name, key, value.Text())}
 	step.free = p.need
-	step.typed = a.freeStep(a.d, step.free)
+	step.typed = a.result.freeStep(a.d, step.free)
 	if room := a.roomForCleaner(t); room > 0 {
 		step.Text = format.SpellOut(fmt.Sprintf("Enlarge the disk until %s is free, because the log cleaner first writes a copy. Then lower %s of %s to %s.",
-			a.Units.Size(room), key, t.Name, format.Duration(value)))
+			a.result.Units.Size(room), key, t.Name, format.Duration(value)))
 	}
 	if a.mayDelete { // only --free prints commands that delete; otherwise, step.typed suggests that flag
 		step.Note = change.Note()

@@ -25,7 +25,7 @@ const (
 
 // adviser finds the steps for one log directory.
 type adviser struct {
-	*Result
+	result  *Result
 	w       brief.Words
 	d       *LogDir
 	causes  []cause
@@ -38,7 +38,7 @@ type adviser struct {
 }
 
 func (r *Result) newAdviser(d *LogDir, causes []cause, plan func() *Balanced, progress Progress) *adviser {
-	a := &adviser{Result: r, w: brief.Words{Units: r.Units}, d: d, causes: causes, plan: func() *Balanced { return nil }}
+	a := &adviser{result: r, w: brief.Words{Units: r.Units}, d: d, causes: causes, plan: func() *Balanced { return nil }}
 	if plan != nil {
 		a.plan = sync.OnceValue(plan)
 	}
@@ -83,13 +83,13 @@ func (r *Result) showsNothingOn(d *LogDir) bool {
 // smaller cause. If none is enough, it returns the step of the blamed cause, or one that makes room if no cause is blamed. A larger disk
 // comes after the step of any large cause. The result is nil if evidence is missing, and there is time to collect it.
 func (a *adviser) firstStep() *FirstStep {
-	if a.model.overfillOf(a.d) > 0 {
+	if a.result.model.overfillOf(a.d) > 0 {
 		return a.endOverfill().finished()
 	} else if a.d.flood() != nil {
 		return a.checkFlood().finished()
 	}
 	// An output of collect.sh that is cut off can still show a cause, such as a stray replica. Its missing part may forbid the step.
-	if a.model.hasBrokenFile(a.d.dir.Broker) {
+	if a.result.model.hasBrokenFile(a.d.dir.Broker) {
 		return a.buyTime()
 	}
 	// A cause is enough if the most that it explains (peak) is at least what the disk must lose (need).
@@ -115,7 +115,7 @@ func (a *adviser) firstStep() *FirstStep {
 	}
 	done := blamedOf(a.causes)
 	switch {
-	case own == nil && a.needsEvidence(a.d): // collect.sh would show the cause, so a disk size would be a guess
+	case own == nil && a.result.needsEvidence(a.d): // collect.sh would show the cause, so a disk size would be a guess
 		return a.buyTime()
 	case own == nil && other == nil: // no fault is to blame, so the data needs more room
 		own = a.makeRoom()
@@ -130,7 +130,7 @@ func (a *adviser) firstStep() *FirstStep {
 	case own.Kind != FirstEnlarge: // a step that enlarges the disk needs no note to do so
 		own.Note = sentences(own.Note, a.whatRemains(own))
 	}
-	if t := a.risenTopic(a.d); t != nil && own.Kind == FirstEnlarge {
+	if t := a.result.risenTopic(a.d); t != nil && own.Kind == FirstEnlarge {
 		own = a.checkProducers(t, own)
 	}
 	return a.withPrecautions(own, done)
@@ -146,9 +146,9 @@ func (a *adviser) removesInTime(step *FirstStep, c *cause) bool {
 // whatRemains returns the note for a step that is not enough. It has no disk size if the step frees space, because the forecast still
 // counts that space.
 func (a *adviser) whatRemains(step *FirstStep) string {
-	if t := a.risenTopic(a.d); t != nil {
+	if t := a.result.risenTopic(a.d); t != nil {
 		return fmt.Sprintf("That alone is not enough, so also check why the producers of %s write more, or enlarge the disk.", t.Name)
-	} else if step.freesNothing && a.unknownRetentions() == nil {
+	} else if step.freesNothing && a.result.unknownRetentions() == nil {
 		return fmt.Sprintf("That alone is not enough, so also enlarge %s.", a.largerDisks())
 	}
 	return "That alone is not enough, so also enlarge the disk. Scan again after this step for its size."
@@ -157,8 +157,8 @@ func (a *adviser) whatRemains(step *FirstStep) string {
 // awaitsRetention reports whether the input that shows an unknown retention comes before a larger disk. It does if the scan asks for
 // that input, or if the disk may well be large enough.
 func (a *adviser) awaitsRetention() bool {
-	mayBeLargeEnough := a.d.Verdict != Fills && !a.isAboveLimit(*a.d)
-	return a.unknownRetentions() != nil && (mayBeLargeEnough || RequestOf(a.Result) != nil)
+	mayBeLargeEnough := a.d.Verdict != Fills && !a.result.isAboveLimit(*a.d)
+	return a.result.unknownRetentions() != nil && (mayBeLargeEnough || RequestOf(a.result) != nil)
 }
 
 // withFallback adds more room as the fallback of a step that depends on an application.

@@ -55,12 +55,12 @@ func (r *Result) WithFree(size units.Bytes, on string, progress Progress) (*Resu
 		// Kafka deletes nothing in a log directory that is down, so there are no options, and the recovery steps make the room.
 		var others []place
 		if on == "" { // then all log directories that lack room get a plan
-			others = p.newOutage(r.Failure).short
+			others = p.model.newOutage(r.Failure).short
 		}
 		plans, tried := p.plansByHand(d.at, others)
 		with.Target.Name = placeList(tried)
 		with.Failure = new(*r.Failure) // a copy, because r must not change
-		with.Failure.Steps = p.recoverySteps(r.Failure, plans)
+		with.Failure.Steps = p.model.recoverySteps(r.Failure, plans)
 	}
 	with.Target.Notes = append([]string{}, p.notes...)
 	if p.stopped {
@@ -221,28 +221,28 @@ func (p *planner) options(moves []Option) []Option {
 	if slices.ContainsFunc(all, func(o Option) bool { return o.Enough }) {
 		p.noteLossless(all)
 		all = slices.DeleteFunc(all, func(o Option) bool { return !o.Enough })
-	} else if v := p.dir.volume; p.isPartial(v) {
-		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s.", p.collector()))
+	} else if v := p.dir.volume; p.model.isPartial(v) {
+		p.notes = append(p.notes, fmt.Sprintf("The input does not show all replicas. For more options, add the output of %s.", p.model.collector()))
 	} else if p.need > p.dir.Replicas && len(v.dirs) > 1 {
-		p.notes = append(p.notes, fmt.Sprintf("The replicas of this broker use only %s of the volume.", p.units.Size(p.dir.Replicas)))
+		p.notes = append(p.notes, fmt.Sprintf("The replicas of this broker use only %s of the volume.", p.model.units.Size(p.dir.Replicas)))
 	} else if p.need > p.dir.Replicas {
-		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.units.Size(p.dir.Replicas)))
-	} else if !p.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing
+		p.notes = append(p.notes, fmt.Sprintf("The replicas in this log directory use only %s.", p.model.units.Size(p.dir.Replicas)))
+	} else if !p.model.lacksInput(p.dir) { // otherwise the notes of the moves and of the topics say what is missing
 		p.notes = append(p.notes, "No option frees enough. Enlarge the volume, or ask for less.")
 	}
 	// Only a running broker carries out an option, and a listing does not show that it runs.
-	if at := (place{p.dir.Broker, p.dir.LogDir}); at.broker.State != snapshot.Running && len(all) > 0 && !p.scriptShowsRunning(at) {
+	if at := (place{p.dir.Broker, p.dir.LogDir}); at.broker.State != snapshot.Running && len(all) > 0 && !p.model.scriptShowsRunning(at) {
 		p.notes = append(p.notes, "Check that the broker is running. If it is stopped, these options free nothing there.")
-		if p.lacksRoom(at) {
+		if p.model.lacksRoom(at) {
 			p.notes = append(p.notes, fmt.Sprintf("Do not start it with less than %s free, because a start on a full disk can erase records.",
-				p.units.Size(p.roomSize(p.roomAt(at, nil)))))
+				p.model.units.Size(p.model.roomSize(p.model.roomAt(at, nil)))))
 		}
-	} else if len(all) > 0 && p.anyHasFailed() {
+	} else if len(all) > 0 && p.model.anyHasFailed() {
 		p.notes = append(p.notes, "These options free nothing on a stopped broker or in an offline directory. Follow the recovery steps first.")
 	}
 	// The volume is full, and no scan has seen it online, so the broker may have stopped. A start on a full disk can erase records. Amazon
 	// MSK has no shell for collect.sh.
-	if at := (place{p.dir.Broker, p.dir.LogDir}); p.isFull(at) && !at.isServed() && p.platform != inMSK {
+	if at := (place{p.dir.Broker, p.dir.LogDir}); p.model.isFull(at) && !at.isServed() && p.model.platform != inMSK {
 		p.notes = append(p.notes, "If the broker has stopped, do not start it to read its configs. "+
 			"Add the output of collect.sh for the ways that work without it.")
 	}
@@ -286,13 +286,13 @@ func (p *planner) noteLossless(all []Option) {
 	}
 	if total >= p.need {
 		p.notes = append(p.notes, fmt.Sprintf("Options that delete no unexpired record may be enough together. Ask for %s to see them, "+
-			"and scan again after each.", p.units.Size(least)))
+			"and scan again after each.", p.model.units.Size(least)))
 	}
 }
 
 // finish sets what an option frees. forecast returns the usage of the target's volume afterwards; see [Option.forecast].
 func (p *planner) finish(o *Option, freed units.Bytes, forecast func() usage) {
-	o.Freed = p.units.Down(freed)
+	o.Freed = p.model.units.Down(freed)
 	o.Enough = freed >= p.need
 	if o.Enough {
 		o.Freed = max(o.Freed, p.need) // rounding down must not show less than was asked for
@@ -301,10 +301,10 @@ func (p *planner) finish(o *Option, freed units.Bytes, forecast func() usage) {
 	if v.total > 0 { // the capacity is known
 		o.VolumeUsed = new(v.used() - freed)
 	}
-	if soonest := p.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
+	if soonest := p.model.firstFull(v, v.usage); v.total > 0 && soonest < o.Within {
 		o.noteFirst("The disk can be full before this takes effect, so pause or throttle the producers first.")
 	}
-	o.estimated = p.restsOnEstimate(o)
+	o.estimated = p.model.restsOnEstimate(o)
 	if o.estimated {
 		o.noteFirst("The freed size is an estimate, and a higher throughput frees less.")
 	}
@@ -314,11 +314,11 @@ func (p *planner) finish(o *Option, freed units.Bytes, forecast func() usage) {
 		after[0].low, after[0].high = v.replicas-freed, v.replicas-freed
 		// The verdict is about the time after the option has taken effect, so the usage until then is capped at the freed level. The
 		// note above warns if the disk can be full sooner.
-		for i := 1; i < len(after) && p.times[i-1] < within; i++ {
+		for i := 1; i < len(after) && p.model.times[i-1] < within; i++ {
 			after[i].low = min(after[i].low, after[0].low)
 			after[i].high = min(after[i].high, after[0].high)
 		}
-		return p.judge(v, after)
+		return p.model.judge(v, after)
 	}
 }
 

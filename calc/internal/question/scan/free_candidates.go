@@ -50,7 +50,7 @@ func (p *planner) shrinkable() (topics []*topic) {
 		return cmp.Or(descending(sizes[a], sizes[b]), cmp.Compare(a.Name, b.Name))
 	}) {
 		// Each check returns why a lower retention could delete more than stated or free nothing, or "".
-		if reason := cmp.Or(p.unknownStorage(t.Topic), p.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), p.retentionObstacle(t)); reason != "" {
+		if reason := cmp.Or(p.model.unknownStorage(t.Topic), p.model.policyObstacle(t), p.doubtfulSize(t), p.pauseObstacle(t), p.retentionObstacle(t)); reason != "" {
 			excluded[reason] = append(excluded[reason], t.Name)
 		} else {
 			topics = append(topics, t)
@@ -75,7 +75,7 @@ func (p *planner) noteExcluded(excluded map[string][]string) {
 func (p *planner) doubtfulSize(t *topic) string {
 	v := p.dir.volume
 	// df confirms a listing that may omit segments if the replicas explain over nine tenths of the usage.
-	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed || !p.mayOmitSegments(t) {
+	if confirmed := v.total > 0 && v.used()-v.replicas < v.used()/10; confirmed || !p.model.mayOmitSegments(t) {
 		return ""
 	}
 	return "a listing that may be shortened"

@@ -114,7 +114,7 @@ func (p *planner) cut(t *topic, step int64, byTime bool) change {
 	if _, limit := t.today.log.LocalRetention(); limit >= 0 {
 		largest = min(largest, limit) // a log exceeds its limit by up to a segment, and the new limit must be lower
 	}
-	c.value = int64(p.units.Down(scaled(largest, cuts-step, cuts)))
+	c.value = int64(p.model.units.Down(scaled(largest, cuts-step, cuts)))
 	if c.value > 0 { // as for c.safe above
 		p.bound(&c)
 	}
@@ -180,7 +180,7 @@ func (p *planner) bound(c *change) {
 		arrives, size := written(part.peakRate(), c.within), part.largest.Bytes
 		if bySize {
 			// The records that arrive until the check count against the limit too: of 10 GB, 1 GB of new records leave 9 GB for today's.
-			first, age, dated := p.lostBySize(part, max(limit-arrives, 0))
+			first, age, dated := p.model.lostBySize(part, max(limit-arrives, 0))
 			c.firstKept[part] = first
 			c.safe = min(c.safe, age)
 			c.unbounded = c.unbounded || !dated
@@ -193,7 +193,7 @@ func (p *planner) bound(c *change) {
 			all = sum(all, int64(size))
 		} else {
 			// The last check can be c.within from now, and the records are older by then.
-			c.firstKept[part] = part.firstKeptByTime(p.observedAt(part) + c.within - c.safe)
+			c.firstKept[part] = part.firstKeptByTime(p.model.observedAt(part) + c.within - c.safe)
 			lost = sum(lost, int64(max(c.firstKept[part]-start, 0)))
 			all = sum(all, int64(max(end-start, 0)))
 		}
@@ -205,7 +205,7 @@ func (p *planner) bound(c *change) {
 			case bySize:
 				kept = part.keptBySize(r, limit)
 			case c.key == "retention.ms":
-				kept = part.keptByTime(r, p.observedAt(part)-c.safe) // at worst, the check runs at once
+				kept = part.keptByTime(r, p.model.observedAt(part)-c.safe) // at worst, the check runs at once
 			default:
 				kept = written(part.peakRate(), units.Millis(c.value)) // one segment of the new segment.ms
 			}

@@ -108,7 +108,7 @@ func (p *planner) deleteByOffset(t *topic) change {
 	hasZones := true
 	for i := range t.partitions {
 		part := &t.partitions[i]
-		e, found := p.expiryIn(part, c.safe)
+		e, found := p.model.expiryIn(part, c.safe)
 		if found {
 			c.starts = append(c.starts, advice.LogStart{Topic: t.Name, Partition: part.ID, Offset: e.firstKept()})
 			c.firstKept[part] = e.firstKept()
@@ -165,7 +165,7 @@ func (f *forecaster) withoutOldest(r *replica, freed units.Bytes) usage {
 	for i := range u {
 		// The freed space is lost again once the old forecast deletes the same records, as when the future timestamp has expired.
 		after := func(size units.Bytes, rate estimate.PerDay) units.Bytes {
-			return max(size-freed, min(size, sum(kept, written(rate, f.times[i]))))
+			return max(size-freed, min(size, sum(kept, written(rate, f.model.times[i]))))
 		}
 		l := &u[i]
 		l.low = min(l.low, kept)
@@ -178,7 +178,7 @@ func (f *forecaster) withoutOldest(r *replica, freed units.Bytes) usage {
 // askForOffsets returns the sentence that asks for the listing with a topic's expired segments, or "" if that would not help.
 func (p *planner) askForOffsets(t *topic) string {
 	isListed := slices.ContainsFunc(p.dir.replicas, func(r *replica) bool { return r.partition.topic == t && r.ListedAt > 0 })
-	if isListed || p.platform == inMSK || t.today.log.RemoteStorage || !slices.Contains(p.candidates(), t) {
+	if isListed || p.model.platform == inMSK || t.today.log.RemoteStorage || !slices.Contains(p.candidates(), t) {
 		return ""
 	}
 	return fmt.Sprintf("To delete only the expired records of %s, add the output of collect.sh, which partsize scan --script prints.", t.Name)

@@ -37,7 +37,7 @@ func (p *planner) moves() []Option {
 	}
 	if len(moves) >= maxMoves && freed < p.need { // an option that frees enough hides this one, even if it deletes records
 		p.notes = append(p.notes, fmt.Sprintf("Moving %d replicas frees %s, and loses nothing. An option lists no more, so ask for that size, "+
-			"and scan again after the moves.", len(moves), p.units.Size(p.units.Down(freed))))
+			"and scan again after the moves.", len(moves), p.model.units.Size(p.model.units.Down(freed))))
 	}
 	after := slices.Clone(p.dir.volume.usage)
 	for _, m := range moves {
@@ -46,7 +46,7 @@ func (p *planner) moves() []Option {
 	o := p.moveOption(moves)
 	p.finish(&o, freed, func() usage { return after })
 	for v, u := range destinations {
-		o.crowds = o.crowds || sum(v.outside(), u.certainPeak()) > p.limit().Of(v.total)
+		o.crowds = o.crowds || sum(v.outside(), u.certainPeak()) > p.model.limit().Of(v.total)
 	}
 	o.noteFirst(p.describeDestinations(moves, destinations))
 	return []Option{o}
@@ -58,7 +58,7 @@ func (p *planner) isMovable(r *replica) bool {
 	if p.down {
 		return !r.partition.isMoving() && r.Bytes >= p.leastToMove
 	}
-	return p.mayReassign(r)
+	return p.model.mayReassign(r)
 }
 
 // planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
@@ -71,7 +71,7 @@ func (p *planner) planMoves() (moves []move, freed units.Bytes, destinations map
 	}
 	if len(p.dir.replicas) == 0 { // as with df alone; there is no replica to write a note about
 		return nil, 0, nil
-	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.Brokers[len(p.Brokers)-1].ID >= 0 {
+	} else if len(candidates) == 0 && p.dir.Broker.ID < 0 && p.model.Brokers[len(p.model.Brokers)-1].ID >= 0 {
 		// The target is from a listing without a broker ID, so no assignment can match it. Brokers are sorted by ID, and unknown IDs are
 		// negative, so the last broker shows whether any file names one. If none does, the ID alone would not allow a move, and whyNoneMoves
 		// asks for the assignments instead.
@@ -119,7 +119,7 @@ func (p *planner) whyNoneMoves() string {
 		case p.down: // it is too small to be worth a move, the only other reason in [planner.isMovable]
 		case !slices.Contains(part.Replicas, r.Broker): // the input shows its size, but not the partition's assignment
 			unlisted = append(unlisted, r.name())
-		case !p.mayReassign(r): // Kafka's tool needs a leader, and refuses a plan with a stopped broker
+		case !p.model.mayReassign(r): // Kafka's tool needs a leader, and refuses a plan with a stopped broker
 			stopped = append(stopped, r.name())
 		}
 	}
@@ -131,7 +131,7 @@ func (p *planner) whyNoneMoves() string {
 	}
 	assignment := ""
 	if unlisted != nil {
-		assignment = fmt.Sprintf("A move needs the assignment of %s, from the output of %s.", firstOf(unlisted, 3), p.collector())
+		assignment = fmt.Sprintf("A move needs the assignment of %s, from the output of %s.", firstOf(unlisted, 3), p.model.collector())
 	}
 	reasons := sentences(
 		reason(moving, "A move of %s is in progress."),
@@ -149,7 +149,7 @@ func bestFit(replicas []*replica, size units.Bytes) int {
 
 // describeDestinations says when the first destination of some moves fills up, if one does within the horizon.
 func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) string {
-	firstFull := func(m move) units.Millis { return p.firstFull(m.to.volume, planned[m.to.volume]) }
+	firstFull := func(m move) units.Millis { return p.model.firstFull(m.to.volume, planned[m.to.volume]) }
 	first := slices.MinFunc(moves, func(a, b move) int { return cmp.Compare(firstFull(a), firstFull(b)) })
 	if firstFull(first) == units.Never {
 		return ""
@@ -167,10 +167,10 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 	if p.down { // any volume with room is better, so there is no deadline, and no forecast
 		// The replica also fetches the records that it has missed while it was down.
 		size = sum(size, r.missed())
-		u = slices.Repeat(usage{{low: size, mean: size, high: size}}, len(p.times))
+		u = slices.Repeat(usage{{low: size, mean: size, high: size}}, len(p.model.times))
 	} else {
 		u = p.usageOf(r, &r.partition.topic.planned)
-		deadline = p.firstFull(source, source.usage)
+		deadline = p.model.firstFull(source, source.usage)
 	}
 	usageOf := func(v *volume) usage { // with the moves that are already planned
 		if u, ok := planned[v]; ok {
@@ -185,7 +185,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		return usageOf(v)[0].high
 	}
 	// A volume with a capacity and one without cannot be compared: the load of one is a share, and that of the other a size.
-	dirs := slices.DeleteFunc(slices.Clone(p.dirs), func(d *logDir) bool {
+	dirs := slices.DeleteFunc(slices.Clone(p.model.dirs), func(d *logDir) bool {
 		return d.volume == source || (d.volume.total == 0) != (source.total == 0) || !p.mayMove(move{r, d}, ledger)
 	})
 	isRemote := func(d *logDir) int {
@@ -195,7 +195,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		return 0
 	}
 	isCrowded := func(d *logDir) int { // it is above the usage limit
-		if ledger.Crowds(p.permitOf(move{r, d})) {
+		if ledger.Crowds(p.model.permitOf(move{r, d})) {
 			return 1
 		}
 		return 0
@@ -208,18 +208,18 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 		with.add(u, size, 1)
 		hasRoom := with[0].high <= sum(source.replicas, source.replicas/10) // without capacities: at most a tenth above the source today
 		if v.total > 0 {
-			full := p.firstFull(v, with)
+			full := p.model.firstFull(v, with)
 			// If neither volume ever fills up, both times are Never, and full > deadline alone would reject the move.
 			hasRoom = sum(v.outside(), with[0].high) <= scaled(v.total, maxDestinationPercent, int64(100)) &&
 				(full > deadline || full == units.Never)
 		}
 		// A typed size may not have been bought yet, and no ledger checks a move by hand. The destination needs its own room for the start.
 		if at := (place{d.Broker, d.LogDir}); hasRoom && p.down && d.Broker == p.dir.Broker && at.isMeasured() {
-			hasRoom = *at.Usable-(with[0].high-v.usage[0].high) >= p.roomSize(p.roomAt(at, nil))
+			hasRoom = *at.Usable-(with[0].high-v.usage[0].high) >= p.model.roomSize(p.model.roomAt(at, nil))
 		}
 		if hasRoom {
 			planned[v] = with
-			ledger.Add(p.permitOf(move{r, d}))
+			ledger.Add(p.model.permitOf(move{r, d}))
 			return d
 		}
 	}
@@ -242,12 +242,12 @@ func (p *planner) mayMove(m move, ledger *permit.Ledger) bool {
 	case m.to.volume.total == 0 || len(m.Segments) == 0: // work by hand needs a measured destination, and a listing of the replica
 		return false
 	case m.to.Broker == p.dir.Broker: // a move within one mount would free nothing
-		isOpen := !p.IsCordoned(m.to.Broker, m.to.LogDir) && !slices.Contains(p.foreign, place{m.to.Broker, m.to.LogDir})
+		isOpen := !p.model.IsCordoned(m.to.Broker, m.to.LogDir) && !slices.Contains(p.foreign, place{m.to.Broker, m.to.LogDir})
 		return isOpen && !m.to.hasCopyOf(m.replica) && (m.to.Mount == "" || m.to.Mount != p.dir.Mount)
-	case !p.hasOtherCopy(m.replica):
+	case !p.model.hasOtherCopy(m.replica):
 		return false
 	}
-	return ledger.Check(p.permitOf(m)) == permit.None
+	return ledger.Check(p.model.permitOf(m)) == permit.None
 }
 
 // hasCopyOf reports whether a listing shows the unfinished copy of a replica in a log directory. Once the replica is assigned to that
@@ -325,7 +325,7 @@ func (p *planner) moveOption(moves []move) Option {
 	o := Option{Kind: KindMove, Loss: "Nothing is lost.", Unread: []string{}, Bounded: true}
 	ledger := p.newLedger()
 	for _, m := range moves {
-		ledger.Add(p.permitOf(m))
+		ledger.Add(p.model.permitOf(m))
 	}
 	o.timeCopies(ledger)
 	var names, destinations []string
@@ -340,7 +340,7 @@ func (p *planner) moveOption(moves []move) Option {
 	o.Within = sum(o.Within, moveSetup, max(c.broker.SegmentDeleteDelay, c.log.FileDeleteDelayMs))
 	o.Title = fmt.Sprintf("Move %s%s to %s", textfmt.Plural(len(moves), "replica ", "replicas "), firstOf(names, 3),
 		firstOf(destinations, 2))
-	a, shown := p.reassign(p.reassigner(), moves, ledger, p.fullIn())
+	a, shown := p.model.reassign(p.reassigner(), moves, ledger, p.fullIn())
 	o.Move = shown
 	o.Commands = a.Commands
 	o.Undo = a.Undo
@@ -349,7 +349,7 @@ func (p *planner) moveOption(moves []move) Option {
 		o.noteFirst("The capacities are unknown, so check that the destination is another volume and has room.")
 	}
 	// Only a live scan shows that a broker has no rack. With files, a move to another broker may put two replicas in one rack.
-	if p.dir.Broker.Rack == "" && p.BootstrapServer == "" && slices.ContainsFunc(moves, func(m move) bool { return m.to.Broker != p.dir.Broker }) {
+	if p.dir.Broker.Rack == "" && p.model.BootstrapServer == "" && slices.ContainsFunc(moves, func(m move) bool { return m.to.Broker != p.dir.Broker }) {
 		o.noteFirst("The racks are unknown.")
 	}
 	return o
@@ -368,7 +368,7 @@ func (o *Option) timeCopies(ledger *permit.Ledger) {
 // fullIn returns when the target can be full, or [throttle.NoForecast].
 func (p *planner) fullIn() units.Millis {
 	v := p.dir.volume
-	full := p.firstFull(v, v.usage)
+	full := p.model.firstFull(v, v.usage)
 	if v.total == 0 || full == units.Never && v.unmeasured != nil {
 		return throttle.NoForecast
 	}

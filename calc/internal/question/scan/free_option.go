@@ -45,7 +45,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 			o.LostHistory = max(o.LostHistory, c.lostHistory())
 		}
 		if c.kind != KindLocal { // after a local deletion, consumers still read the records from remote storage
-			o.Unread = append(o.Unread, p.groupsBehind(t, func(p *partition) units.Offset { return c.firstKept[p] })...)
+			o.Unread = append(o.Unread, p.model.groupsBehind(t, func(p *partition) units.Offset { return c.firstKept[p] })...)
 		}
 		if c.unbounded {
 			o.Bounded = false
@@ -81,7 +81,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	o.Unread = slices.Compact(o.Unread)
 	if o.Kind == KindLocal {
 		o.Loss = "Nothing is lost; older records are read from remote storage."
-	} else if len(o.Unread) == 0 && !p.sawAllGroups() {
+	} else if len(o.Unread) == 0 && !p.model.sawAllGroups() {
 		o.Unread = nil // unknown, unlike an empty list
 	}
 	p.finish(&o, freedBy(changes), func() usage { return p.usageWith(changes) })
@@ -98,9 +98,9 @@ func (o *Option) noteFirst(text string) {
 
 // commandsFor returns the commands of a change. ok is false if the rules forbid it.
 func (p *planner) commandsFor(c *change, loss string) (a advice.Advice, ok bool) {
-	t := p.adviceOn(c.topic.Topic)
+	t := p.model.adviceOn(c.topic.Topic)
 	if !c.isByOffset() {
-		return p.alterTopic(p.printer(), t, loss, c.setting())
+		return p.model.alterTopic(p.printer(), t, loss, c.setting())
 	}
 	a, ok = p.printer().DeleteRecords(t, c.starts, loss)
 	a.Notes = append(a.Notes, "Any future timestamp in the newer records still blocks retention.")
@@ -166,7 +166,7 @@ func (p *planner) whyUnbounded(t *topic) string {
 	if t.PartitionCount == 0 || len(t.partitions) < int(t.PartitionCount) || t.any(func(p *partition) bool { return p.largest == nil }) {
 		return fmt.Sprintf("Not all partitions of %s were seen.", t.Name)
 	}
-	if p.platform == inMSK || p.hasCompleteFile(p.dir.Broker) { // no further output would show it
+	if p.model.platform == inMSK || p.model.hasCompleteFile(p.dir.Broker) { // no further output would show it
 		return fmt.Sprintf("Nothing shows how old these records of %s are.", t.Name)
 	}
 	return fmt.Sprintf("Nothing shows how old these records of %s are; add the output of collect.sh.", t.Name)
@@ -174,7 +174,7 @@ func (p *planner) whyUnbounded(t *topic) string {
 
 // describe returns a change and the records that it deletes at most, each as a noun phrase.
 func (p *planner) describe(c *change) (title, loss string) {
-	name, value := c.topic.Name, p.units.Size(units.Bytes(c.value))
+	name, value := c.topic.Name, p.model.units.Size(units.Bytes(c.value))
 	if strings.HasSuffix(c.key, ".ms") {
 		value = format.Duration(units.Millis(c.value))
 	}
@@ -182,7 +182,7 @@ func (p *planner) describe(c *change) (title, loss string) {
 	title = fmt.Sprintf("%s of %s to %s", c.key, name, value)
 	switch {
 	case c.lastWrite > 0: // a date stays true even if the retention was misread
-		return title, fmt.Sprintf("the records of %s that were written before %s", name, p.minuteAfter(c.lastWrite))
+		return title, fmt.Sprintf("the records of %s that were written before %s", name, p.model.minuteAfter(c.lastWrite))
 	case c.kind == KindExpired:
 		return title, fmt.Sprintf("the records of %s that are past its retention time", name)
 	case c.key == "retention.ms" && share == 100:

@@ -42,7 +42,7 @@ func (p *planner) deleteSegments(plan *plan) {
 		first := c.Segments[c.count].Base // the first offset that stays
 		cuts = append(cuts, advice.Cut{Topic: advice.Topic{Name: t.Name, Unknown: p.trimObstacle(t)}, Path: c.path(), Before: first})
 		losses = append(losses, p.lossIn(c))
-		groups = append(groups, p.groupsBehind(t, func(part *partition) units.Offset {
+		groups = append(groups, p.model.groupsBehind(t, func(part *partition) units.Offset {
 			if part == c.partition {
 				return first
 			}
@@ -53,12 +53,12 @@ func (p *planner) deleteSegments(plan *plan) {
 	if !ok { // package advice refuses a topic with an obstacle too
 		return
 	}
-	text := sentences(plan.frees(freed), a.Loss, p.unreadText(groups))
+	text := sentences(plan.frees(freed), a.Loss, p.model.unreadText(groups))
 	// The input has a scan, but this broker has no state from it, because the broker's files are newer.
-	if p.BootstrapServer != "" && plan.at.broker.State == "" {
+	if p.model.BootstrapServer != "" && plan.at.broker.State == "" {
 		text = sentences(text, "The configs are those of the earlier snapshot. Do not run this if a topic has been compacted or tiered since.")
 	}
-	if p.BootstrapServer == "" && slices.ContainsFunc(p.dir.replicas, func(r *replica) bool { return r.partition.Replicas == nil }) {
+	if p.model.BootstrapServer == "" && slices.ContainsFunc(p.dir.replicas, func(r *replica) bool { return r.partition.Replicas == nil }) {
 		text = sentences(text, "If another broker runs, first scan with --bootstrap-server, because giving up a follower loses nothing.")
 	}
 	plan.lastResort = []Step{plan.onFiles(StepDeleteSegments, "As a last resort, delete the oldest segments", text, a)}
@@ -68,20 +68,20 @@ func (p *planner) deleteSegments(plan *plan) {
 func (p *planner) lossIn(t *trim) string {
 	first, share := t.Segments[t.count].Base, format.Share(t.Bytes-t.left, t.Bytes)
 	if at := t.lastWrite(t.count); at > 0 {
-		return fmt.Sprintf("%s before offset %d (%s of its size, written before %s)", t.name(), first, share, p.minuteAfter(at))
+		return fmt.Sprintf("%s before offset %d (%s of its size, written before %s)", t.name(), first, share, p.model.minuteAfter(at))
 	}
 	return fmt.Sprintf("%s before offset %d (%s of its size)", t.name(), first, share)
 }
 
 // tooLittle says that the segments which may be deleted do not free what a plan lacks, and what to do instead.
 func (p *plan) tooLittle(deletable units.Bytes) string {
-	text := fmt.Sprintf("Another %s is needed, and the segments that may be deleted use only %s.", p.units.Size(p.lacking), p.units.Size(deletable))
+	text := fmt.Sprintf("Another %s is needed, and the segments that may be deleted use only %s.", p.model.units.Size(p.lacking), p.model.units.Size(deletable))
 	if deletable == 0 {
-		text = fmt.Sprintf("Another %s is needed, and no segment may be deleted.", p.units.Size(p.lacking))
+		text = fmt.Sprintf("Another %s is needed, and no segment may be deleted.", p.model.units.Size(p.lacking))
 	}
 	// The user has asked for more than a start needs, and that is what raises the target.
-	if reserve := *p.reserveAt(p.at); reserve < p.size && p.target(p.gone) > p.left() {
-		return sentences(text, fmt.Sprintf("Enlarge the volume, or ask for less: %s is enough for a start.", p.units.SettingUp(reserve)))
+	if reserve := *p.model.reserveAt(p.at); reserve < p.size && p.target(p.gone) > p.left() {
+		return sentences(text, fmt.Sprintf("Enlarge the volume, or ask for less: %s is enough for a start.", p.model.units.SettingUp(reserve)))
 	}
 	return sentences(text, "Enlarge the volume.")
 }
@@ -132,16 +132,16 @@ func (p *planner) trimmable(plan *plan) (replicas []*replica) {
 // trimObstacle returns why the oldest segments of a topic must not be deleted by hand, or "".
 func (p *planner) trimObstacle(t *topic) string {
 	switch {
-	case p.foreignStorage(t.Topic) != "":
-		return p.foreignStorage(t.Topic)
+	case p.model.foreignStorage(t.Topic) != "":
+		return p.model.foreignStorage(t.Topic)
 	// While Kafka's tools cannot show a config, a setting is the only way to state it, so the planned config forbids a deletion too.
 	case t.today.log.RemoteStorage || t.planned.log.RemoteStorage:
 		return "tiered storage, which may lack the oldest segments"
 	case t.planned.log.Compact:
 		return "compaction"
-	case p.policyObstacle(t) != "":
-		return p.policyObstacle(t)
-	case p.mayTier(p.dir.Broker) && !p.hasToday(t.Topic, "remote.storage.enable", "false"):
+	case p.model.policyObstacle(t) != "":
+		return p.model.policyObstacle(t)
+	case p.model.mayTier(p.dir.Broker) && !p.model.hasToday(t.Topic, "remote.storage.enable", "false"):
 		return "the broker's tiered storage (if a topic does not use it, add TOPIC:remote.storage.enable=false)"
 	}
 	return p.doubtfulSize(t)

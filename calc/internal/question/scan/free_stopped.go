@@ -22,9 +22,9 @@ import (
 
 // plan is the way to make room in a log directory that is down. Each step is planned only for what the earlier ones lack.
 type plan struct {
-	*model
-	at   place
-	size units.Bytes // that --free has asked for, or 0
+	model *model
+	at    place
+	size  units.Bytes // that --free has asked for, or 0
 
 	foreign []place // see [model.foreignDirs]
 	caution string  // the same
@@ -69,16 +69,16 @@ func (p *plan) ownDirs() []place {
 
 // target returns the free space to reach, once some replicas are gone.
 func (p *plan) target(gone []*replica) units.Bytes {
-	need := p.roomAt(p.at, gone)
+	need := p.model.roomAt(p.at, gone)
 	need.reserve = max(need.reserve, p.size)
-	return p.roomSize(need)
+	return p.model.roomSize(need)
 }
 
 // goal returns the free space to reach if all replicas stay.
 func (p *plan) goal() units.Bytes { return p.target(nil) }
 
 // left returns the room that a start needs after the plan.
-func (p *plan) left() units.Bytes { return p.roomSize(p.roomAt(p.at, p.gone)) }
+func (p *plan) left() units.Bytes { return p.model.roomSize(p.model.roomAt(p.at, p.gone)) }
 
 // shortfall returns what is left to free.
 func (p *plan) shortfall() units.Bytes { return max(p.target(p.gone)-sum(*p.at.Usable, p.freed), 0) }
@@ -88,26 +88,26 @@ func (p *plan) isEnough() bool { return p.lacking == 0 || p.lastResort != nil }
 
 // stops reports whether a step must stop the broker.
 func (p *plan) stops() bool {
-	return !p.hasEnded(p.at.broker) && len(p.lossless)+len(p.lastResort) > 0
+	return !p.model.hasEnded(p.at.broker) && len(p.lossless)+len(p.lastResort) > 0
 }
 
 // frees counts a size as freed, and returns the sentence that says so.
 func (p *plan) frees(size units.Bytes) string {
 	p.freed = sum(p.freed, size)
-	return fmt.Sprintf("This frees %s.", p.units.Size(p.units.Down(size)))
+	return fmt.Sprintf("This frees %s.", p.model.units.Size(p.model.units.Down(size)))
 }
 
 // owner returns what a command can check before it changes the broker's files.
 func (p *plan) owner() advice.Broker {
 	b := p.at.broker
-	owner := advice.Broker{ID: idOf(b), Cluster: cmp.Or(p.ClusterID, valueOf(p.fileOf(b)).Cluster)}
+	owner := advice.Broker{ID: idOf(b), Cluster: cmp.Or(p.model.ClusterID, valueOf(p.model.fileOf(b)).Cluster)}
 	for _, d := range placesOf(b) {
 		if !slices.Contains(p.foreign, d) {
 			owner.LogDirs = append(owner.LogDirs, d.Path)
 		}
 	}
 	// A listing may have only the full log directory.
-	if configured := p.configuredDirs(b); slices.Contains(configured, path.Clean(p.at.Path)) {
+	if configured := p.model.configuredDirs(b); slices.Contains(configured, path.Clean(p.at.Path)) {
 		owner.LogDirs = append(owner.LogDirs, configured...)
 	}
 	return owner
@@ -115,7 +115,7 @@ func (p *plan) owner() advice.Broker {
 
 // onFiles returns a step whose commands change the broker's files.
 func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step {
-	return newStep(kind, title, sentences(text, a.Note(), p.caution, p.platform.shell()), a.Commands...)
+	return newStep(kind, title, sentences(text, a.Note(), p.caution, p.model.platform.shell()), a.Commands...)
 }
 
 // removeDeleted removes the segments and the replicas that Kafka has deleted, but whose files are still there. Kafka first
@@ -123,7 +123,7 @@ func (p *plan) onFiles(kind StepKind, title, text string, a advice.Advice) Step 
 func (p *plan) removeDeleted(at place) {
 	var files, dirs units.Bytes
 	var names []string
-	for _, r := range p.dirAt(at).replicas {
+	for _, r := range p.model.dirAt(at).replicas {
 		files = sum(files, r.DeletedBytes)
 	}
 	for _, e := range at.Other {
@@ -139,20 +139,20 @@ func (p *plan) removeDeleted(at place) {
 	p.freed = sum(p.freed, files, dirs)
 	var text string
 	if files > 0 {
-		text = fmt.Sprintf("The .deleted files use %s.", p.units.Size(files))
+		text = fmt.Sprintf("The .deleted files use %s.", p.model.units.Size(files))
 	}
 	if dirs > 0 {
-		text = sentences(text, fmt.Sprintf("The -delete directories use %s.", p.units.Size(dirs)))
+		text = sentences(text, fmt.Sprintf("The -delete directories use %s.", p.model.units.Size(dirs)))
 	}
 	p.lossless = append(p.lossless, p.onFiles(StepRemoveDeleted, title, text, advice.RemoveDeleted(p.owner(), at.Path, files > 0, names)))
 }
 
 // otherFiles returns the listed entries on the volume that the broker does not use, and whether any is a replica.
 func (p *plan) otherFiles() (entries []snapshot.Entry, replicas bool) {
-	files := p.besideLogDirs(p.at)
+	files := p.model.besideLogDirs(p.at)
 	for _, at := range p.ownDirs() {
-		d := p.dirAt(at)
-		files.addFrom(d, p.liveNames(at.broker))
+		d := p.model.dirAt(at)
+		files.addFrom(d, p.model.liveNames(at.broker))
 		add := func(e snapshot.Entry) {
 			if at.LogDir != p.at.LogDir { // the steps name only the plan's own log directory
 				e.Name = path.Join(at.Path, e.Name)
@@ -182,14 +182,14 @@ func (p *plan) unlisted() units.Bytes {
 		if !d.Listed { // its replicas may use the rest
 			return 0
 		}
-		for _, r := range p.dirAt(d).replicas {
+		for _, r := range p.model.dirAt(d).replicas {
 			rest -= max(r.DiskBytes, r.Bytes+r.DeletedBytes)
 		}
 		for _, e := range d.Other {
 			rest -= e.Bytes
 		}
 	}
-	beside := p.besideLogDirs(p.at)
+	beside := p.model.besideLogDirs(p.at)
 	rest -= sizeOf(beside.movable) + sizeOf(beside.zooKeepers) + sizeOf(asEntries(p.openFiles()))
 	if rest <= *p.at.Total/20 { // 5 %, as for the finding about data outside replicas
 		return 0
@@ -200,7 +200,7 @@ func (p *plan) unlisted() units.Bytes {
 // openFiles returns the deleted files on the volume whose space a process frees when it ends. A segment is not among them, because
 // its records would be lost.
 func (p *plan) openFiles() []observe.OpenFile {
-	return p.openFilesWhere(p.at.broker, func(f observe.OpenFile) bool { return f.Mount == p.at.Mount && f.Mount != "" && !isLiveSegment(f) })
+	return p.model.openFilesWhere(p.at.broker, func(f observe.OpenFile) bool { return f.Mount == p.at.Mount && f.Mount != "" && !isLiveSegment(f) })
 }
 
 // moveOtherFiles names the files that the broker does not use. Their purpose is unknown, so no command removes them.
@@ -217,7 +217,7 @@ func (p *plan) moveOtherFiles() {
 		for _, e := range entries {
 			size = sum(size, e.Bytes)
 		}
-		step.Text = sentences(fmt.Sprintf("The broker does not use %s.", p.largestEntries(entries)), p.frees(size))
+		step.Text = sentences(fmt.Sprintf("The broker does not use %s.", p.model.largestEntries(entries)), p.frees(size))
 	}
 	// A directory whose content was not listed may hold the data of another broker, a controller or ZooKeeper. The command looks for that.
 	step.Commands = append(step.Commands, findLiveData(entries)...)
@@ -232,10 +232,10 @@ func (p *plan) moveOtherFiles() {
 	}
 	if len(open) > 0 {
 		p.freed = sum(p.freed, sizeOf(asEntries(open)))
-		step.Text = sentences(step.Text, fmt.Sprintf("Stopping %s frees the deleted %s.", processesOf(open), p.largestEntries(asEntries(open))))
+		step.Text = sentences(step.Text, fmt.Sprintf("Stopping %s frees the deleted %s.", processesOf(open), p.model.largestEntries(asEntries(open))))
 	}
 	if unlisted > 0 {
-		step.Text = sentences(step.Text, fmt.Sprintf("The listing does not explain %s.", p.units.Size(unlisted)), p.findRest(p.at.broker))
+		step.Text = sentences(step.Text, fmt.Sprintf("The listing does not explain %s.", p.model.units.Size(unlisted)), p.model.findRest(p.at.broker))
 	}
 	p.anytime = append(p.anytime, step)
 }
@@ -256,11 +256,11 @@ func (p *planner) plansByHand(first place, others []place) (plans []*plan, tried
 	for _, at := range others {
 		// Work by hand needs a listing and a stopped broker, so a broker that still runs gets no further plan. Neither does a log directory on
 		// the volume of the first, whose plan makes room for both.
-		needsWorkByHand := at.Listed && p.isDown(at) && !isRunning(at.broker)
+		needsWorkByHand := at.Listed && p.model.isDown(at) && !isRunning(at.broker)
 		if at.sharesVolume(first) || !needsWorkByHand {
 			continue
 		}
-		other := &planner{forecaster: p.forecaster, dir: p.dirAt(at), need: size, down: true, progress: p.progress}
+		other := &planner{forecaster: p.forecaster, dir: p.model.dirAt(at), need: size, down: true, progress: p.progress}
 		if plan := other.byHand(at); plan != nil && plan.gone == nil { // it moves no replica
 			plans = append(plans, plan)
 			tried = append(tried, at)
@@ -282,15 +282,15 @@ func (p *planner) byHand(at place) *plan {
 		p.notes = append(p.notes, "Nothing shows that the volume is full. Add the output of collect.sh.")
 		return nil
 	}
-	plan := p.newPlan(at, p.need)
+	plan := p.model.newPlan(at, p.need)
 	if *at.Usable >= plan.goal() {
 		// Only the recovery steps start a broker, because another of its volumes may be full.
-		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Follow the recovery steps, and scan again.", p.units.Size(*at.Usable)))
+		p.notes = append(p.notes, fmt.Sprintf("The volume already has %s free. Follow the recovery steps, and scan again.", p.model.units.Size(*at.Usable)))
 		return nil
 	}
 	var dirs []*logDir
 	for _, d := range plan.ownDirs() {
-		dirs = append(dirs, p.dirAt(d))
+		dirs = append(dirs, p.model.dirAt(d))
 	}
 	p.dir = p.dir.withReplicasOf(dirs)
 	p.foreign = plan.foreign
@@ -304,7 +304,7 @@ func (p *planner) byHand(at place) *plan {
 	case plan.lacking == 0:
 	case hasMore:
 		p.notes = append(p.notes, fmt.Sprintf("Another %s is needed. No segment is deleted, because more replicas can leave than one step lists. "+
-			"Enlarge the volume, or follow the other ways in --details, and then list the files and scan again.", p.units.Size(plan.lacking)))
+			"Enlarge the volume, or follow the other ways in --details, and then list the files and scan again.", p.model.units.Size(plan.lacking)))
 	case bytesOf(unchecked) >= units.MiB: // less is not worth a scan
 		p.notes = append(p.notes, p.askForLiveScan(unchecked))
 	default:
@@ -324,7 +324,7 @@ func (p *planner) relocate(plan *plan) (hasMore bool) {
 	// The target shrinks by what the replicas that leave have missed, and is then rounded up again, by at most a hundredth. Without a
 	// margin, the last resort would delete a segment for that rest.
 	var margin units.Bytes
-	if p.roomAt(plan.at, nil).missed > 0 {
+	if p.model.roomAt(plan.at, nil).missed > 0 {
 		margin = plan.goal() / 100
 	}
 	p.need += margin
@@ -437,11 +437,11 @@ func (m *model) hasOtherCopy(r *replica) bool {
 // shows whether the copy is complete. Without a controller, no replica can be given up.
 func (p *planner) uncheckedCopies(plan *plan) []*replica {
 	own := plan.at.broker.ID
-	anyUnreachable := slices.ContainsFunc(p.Brokers, func(b snapshot.Broker) bool { return b.State == snapshot.Unreachable })
-	if own < 0 || p.lacksController(anyUnreachable) { // without its ID, any broker of an assignment may be this one
+	anyUnreachable := slices.ContainsFunc(p.model.Brokers, func(b snapshot.Broker) bool { return b.State == snapshot.Unreachable })
+	if own < 0 || p.model.lacksController(anyUnreachable) { // without its ID, any broker of an assignment may be this one
 		return nil
 	}
-	mayRun := func(id int32) bool { return id != own && p.mayRunUnasked(id) }
+	mayRun := func(id int32) bool { return id != own && p.model.mayRunUnasked(id) }
 	return slices.DeleteFunc(slices.Clone(p.dir.replicas), func(r *replica) bool {
 		part := r.partition
 		if r.orphan || r.Future || valueOf(part.Leader) < 0 || slices.Contains(plan.gone, r) {
@@ -468,8 +468,8 @@ func (p *planner) askForLiveScan(replicas []*replica) string {
 	stable.Sort(replicas, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	text := fmt.Sprintf("Giving up followers may free up to %s without a loss, because other brokers have copies of %s. "+
 		"No segment is deleted until a live scan reaches those brokers: run partsize scan --bootstrap-server HOST:PORT with these files.",
-		p.units.Size(bytesOf(replicas)), replicaList(replicas))
-	if p.hasOnlyFilesOf(p.dir.Broker) {
+		p.model.units.Size(bytesOf(replicas)), replicaList(replicas))
+	if p.model.hasOnlyFilesOf(p.dir.Broker) {
 		return text
 	}
 	return sentences(text, fmt.Sprintf("If no broker answers, scan only the files of %s.", brokerName(p.dir.Broker)))
@@ -509,7 +509,7 @@ func (p *planner) followersToDrop(plan *plan, need units.Bytes) (dropped []*repl
 	var candidates []*replica
 	for _, r := range p.dir.replicas {
 		freesSpace := r.Bytes > 0 && r.Bytes >= p.leastToMove && !slices.Contains(plan.gone, r)
-		if freesSpace && p.mayDrop(r) {
+		if freesSpace && p.model.mayDrop(r) {
 			candidates = append(candidates, r)
 		}
 	}
@@ -527,7 +527,7 @@ func (p *planner) followersToDrop(plan *plan, need units.Bytes) (dropped []*repl
 
 // dropFollowers takes a broker out of the assignments of some partitions.
 func (p *planner) dropFollowers(replicas []*replica) Step {
-	plan, back := p.planWith(permit.Precautions{}), p.planWith(permit.Precautions{}) // nothing is copied to another broker
+	plan, back := p.model.planWith(permit.Precautions{}), p.model.planWith(permit.Precautions{}) // nothing is copied to another broker
 	var topics []string
 	fewest := len(replicas[0].partition.Replicas)
 	for _, r := range replicas {
@@ -540,7 +540,7 @@ func (p *planner) dropFollowers(replicas []*replica) Step {
 	title := fmt.Sprintf("Give up this broker's follower of %s", replicaList(replicas))
 	text := fmt.Sprintf("No record is lost, and min.insync.replicas still holds. The replication factor falls to %d, "+
 		"so restore it once the broker has room.", fewest)
-	a, shown := p.reassigner().Reassign(plan, back, p.units, sentences(text, p.replicationOwner(topics)))
+	a, shown := p.reassigner().Reassign(plan, back, p.model.units, sentences(text, p.model.replicationOwner(topics)))
 	step := newStep(StepDropFollowers, title, a.Note(), a.Commands...)
 	step.Move = shown
 	step.Undo = a.Undo

@@ -80,8 +80,8 @@ func (a *adviser) balance(*cause) *FirstStep {
 
 // balancing describes the balanced placement. It is nil if balancing does not help, or if the level after it is unknown.
 func (a *adviser) balancing() *FirstStep {
-	r := a.Result
-	m := a.model
+	r := a.result
+	m := a.result.model
 	w := a.w
 	// The plan counts on retention, which Kafka pauses on a replica that moves between log directories.
 	if !r.balancingHelps() || m.hasMovingReplica() {
@@ -182,13 +182,13 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 	}
 	effect := a.w.Say("%s brings the disk to %s", a.doing(o), level)
 	if o.Within > noticeableWait {
-		effect = a.w.Say("%s %s", effect, a.WithinText(o))
+		effect = a.w.Say("%s %s", effect, a.result.WithinText(o))
 	}
 	step := &FirstStep{
 		Kind: kind, Text: format.SpellOut(a.w.Sentences(effect)),
-		within: o.Within, free: min(a.planner.need, a.Units.Down(o.Freed)),
+		within: o.Within, free: min(a.planner.need, a.result.Units.Down(o.Freed)),
 	}
-	step.typed = a.freeStep(a.d, step.free)
+	step.typed = a.result.freeStep(a.d, step.free)
 	for _, s := range o.Settings {
 		step.Settings = append(step.Settings, s.Key+"="+s.Value)
 	}
@@ -209,7 +209,7 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 		return w.Say("moving %s", textfmt.Count(len(o.Settings), "replica", "replicas"))
 	case o.Kind == KindMove:
 		partition, _, _ := strings.Cut(name, "@")
-		return w.Say("moving replica %s to %s", partition, a.model.dirNamed(value).name())
+		return w.Say("moving replica %s to %s", partition, a.result.model.dirNamed(value).name())
 	case len(o.Settings) > 1:
 		return w.Say("lowering the local retention of %s", topicList(o.Topics))
 	case strings.HasSuffix(key, ".ms"):
@@ -226,15 +226,15 @@ func (a *adviser) enlarge() *FirstStep {
 	if a.need <= 0 {
 		return step
 	}
-	if names := a.unknownRetentions(); names != nil {
+	if names := a.result.unknownRetentions(); names != nil {
 		step.Text = "Enlarge the disk."
 		step.Note = fmt.Sprintf("Its size depends on the retention of %s, which the input does not show.", topicList(names))
 		return step
 	}
-	limit := a.model.limit()
+	limit := a.result.model.limit()
 	step.Text = fmt.Sprintf("Enlarge %s, which brings the usage to %s.", a.largerDisks(), limit)
-	if a.peakToHold(a.d) > a.d.used() { // the size is for a future peak, and not for today's usage
-		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Horizon(a.Horizon)))
+	if a.result.peakToHold(a.d) > a.d.used() { // the size is for a future peak, and not for today's usage
+		step.Text = format.SpellOut(fmt.Sprintf("Enlarge %s, which keeps the usage within %s for %s.", a.largerDisks(), limit, format.Horizon(a.result.Horizon)))
 	}
 	step.Note = "Nothing is lost."
 	// A blocked topic whose growth is over half of the missing space would make the user buy disks for a fault that can be repaired.
@@ -242,8 +242,8 @@ func (a *adviser) enlarge() *FirstStep {
 		step.Note = fmt.Sprintf("Most of that is needed only if retention stays blocked in %s, so check that first.", a.causes[i].topic.Name)
 	}
 	// disk=SIZE sets all disks, so it matches the text only if no disk needs more than the ones that are too small.
-	if ofSmall, ofAll := a.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
-		step.typed = a.diskFix()
+	if ofSmall, ofAll := a.result.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
+		step.typed = a.result.diskFix()
 		step.Settings = []string{step.typed}
 	}
 	return step
@@ -251,15 +251,15 @@ func (a *adviser) enlarge() *FirstStep {
 
 // largerDisks returns words such as "the disks to 550 GiB".
 func (a *adviser) largerDisks() string {
-	bytes, _ := a.diskSizes()
-	size := a.Units.Size(a.Units.Up(bytes))
+	bytes, _ := a.result.diskSizes()
+	size := a.result.Units.Size(a.result.Units.Up(bytes))
 	mayNeedIt := func(d LogDir) bool {
 		if d.Volume == a.d.Volume || d.dir == nil {
 			return false
 		}
-		return d.Capacity == nil || a.peakToHold(&d) > a.model.limit().Of(*d.Capacity)
+		return d.Capacity == nil || a.result.peakToHold(&d) > a.result.model.limit().Of(*d.Capacity)
 	}
-	if !slices.ContainsFunc(a.LogDirs, mayNeedIt) {
+	if !slices.ContainsFunc(a.result.LogDirs, mayNeedIt) {
 		return fmt.Sprintf("the disk to %s", size)
 	}
 	return fmt.Sprintf("the disks to %s", size)

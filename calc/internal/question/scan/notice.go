@@ -53,27 +53,27 @@ func (f *forecaster) lookFurther(v *volume) {
 		return
 	}
 	// The volume already has an alarm if its upper end fills it without any guess. The worst case then gives only the earliest time.
-	if full := f.reach(v.room(), func(i int) units.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
-		if b := f.batchOn(v); b != nil && b.fullIn < *full/2 {
+	if full := f.model.reach(v.room(), func(i int) units.Bytes { return v.usage[i].highest() - v.usage[i].guess }); full != nil {
+		if b := f.model.batchOn(v); b != nil && b.fullIn < *full/2 {
 			v.batch = b
 		}
-		v.doubtful, v.fall = f.suddenTopics(v, *full), f.fallOn(v)
+		v.doubtful, v.fall = f.model.suddenTopics(v, *full), f.model.fallOn(v)
 		v.lasting, _ = f.ifLasting(v, traffic.Worst, traffic.High, (*level).highest)
 		return
 	}
-	v.doubtful, v.batch = f.doubtfulTopics(v), f.batchOn(v)
+	v.doubtful, v.batch = f.model.doubtfulTopics(v), f.model.batchOn(v)
 	lasting, added := f.ifLasting(v, traffic.Lasting, traffic.Mean, (*level).likely)
 	// lasting is nil if no topic has risen. If the likely usage fills the volume too, that is due to a guessed retention or key count, and
 	// a notice would wrongly blame the rise.
-	if lasting == nil || f.reach(v.room(), func(i int) units.Bytes { return v.usage[i].likely() }) != nil {
+	if lasting == nil || f.model.reach(v.room(), func(i int) units.Bytes { return v.usage[i].likely() }) != nil {
 		return
 	}
-	full := f.reach(v.room(), func(i int) units.Bytes { return lasting[i] })
+	full := f.model.reach(v.room(), func(i int) units.Bytes { return lasting[i] })
 	if full == nil {
 		return
 	}
-	at, _ := slices.BinarySearch(f.times, *full)
-	cause := slices.MaxFunc(f.largest, func(a, b *topic) int { return cmp.Compare(added.at(a, at), added.at(b, at)) })
+	at, _ := slices.BinarySearch(f.model.times, *full)
+	cause := slices.MaxFunc(f.model.largest, func(a, b *topic) int { return cmp.Compare(added.at(a, at), added.at(b, at)) })
 	v.lasting = lasting
 	v.notice = &EarlyNotice{Topic: cause.Name, Change: ChangeGrowth, FullIn: *full}
 	if cause.hasRisen() {
@@ -104,7 +104,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 				continue
 			}
 			if added[t] == nil {
-				added[t] = make([]units.Bytes, len(f.times))
+				added[t] = make([]units.Bytes, len(f.model.times))
 			}
 			log := f.continuation(r, &t.planned)
 			before := log.on(other)
@@ -116,7 +116,7 @@ func (f *forecaster) ifLasting(v *volume, side, other traffic.Side, sizeOf func(
 	if len(added) == 0 {
 		return nil, nil
 	}
-	total := make([]units.Bytes, len(f.times))
+	total := make([]units.Bytes, len(f.model.times))
 	for i := range total {
 		total[i] = sizeOf(&v.usage[i])
 		for _, sizes := range added {

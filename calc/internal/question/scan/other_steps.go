@@ -15,13 +15,13 @@ import (
 
 // moveOtherFiles returns the step for a disk that is filled by data outside the replicas. c.today is the size of that data.
 func (a *adviser) moveOtherFiles(c *cause) *FirstStep {
-	m, v := a.model, a.d.dir.volume
+	m, v := a.result.model, a.d.dir.volume
 	if m.platform == inMSK { // Amazon MSK gives no access to the files
 		return a.makeRoom()
 	}
 	known := m.otherDataStep(v, c.today)
 	if known == nil {
-		return a.removes(c, FirstCheck, fmt.Sprintf("Find out what uses the %s before you change any retention.", a.Units.Size(c.today)), c.finding.Cause)
+		return a.removes(c, FirstCheck, fmt.Sprintf("Find out what uses the %s before you change any retention.", a.result.Units.Size(c.today)), c.finding.Cause)
 	}
 	freed := min(known.frees, c.today) // the listed sizes are only an upper bound
 	step := a.removes(c, known.Kind, known.Text, known.Note)
@@ -41,8 +41,8 @@ func (a *adviser) isClearedBy(freed units.Bytes) bool {
 	if d.Capacity == nil || d.VolumePeakHigh == nil || *d.VolumePeakHigh-freed >= *d.Capacity {
 		return false
 	}
-	expected := max(d.expectedPeak(), sum(a.grownUsage(d), d.dir.volume.moved.toReceive))
-	return expected-freed <= a.model.limit().Of(*d.Capacity)
+	expected := max(d.expectedPeak(), sum(a.result.grownUsage(d), d.dir.volume.moved.toReceive))
+	return expected-freed <= a.result.model.limit().Of(*d.Capacity)
 }
 
 // dataStep is what to do about some data that is not in replicas.
@@ -134,14 +134,14 @@ func (a *adviser) smallerGains(done *cause) string {
 	var small []string
 	for i := range a.causes {
 		if c := &a.causes[i]; c != done && c.finding.kind == snapshot.KindStray && !c.finding.Minor {
-			small = append(small, fmt.Sprintf("%s of stray replicas", a.Units.Size(c.today)))
+			small = append(small, fmt.Sprintf("%s of stray replicas", a.result.Units.Size(c.today)))
 		}
 	}
 	// A note has no room for the command that a line of du needs.
-	files := slices.DeleteFunc(a.model.otherFiles(a.d.dir.volume).movable, mayHideData)
+	files := slices.DeleteFunc(a.result.model.otherFiles(a.d.dir.volume).movable, mayHideData)
 	// The files are named unless the step is already about them, or they are a negligible share of the disk.
 	if (done == nil || done.id != NotInReplicas) && millionths(sizeOf(files), valueOf(a.d.Capacity)) >= minorBelow {
-		small = append(small, a.model.largestEntries(files))
+		small = append(small, a.result.model.largestEntries(files))
 	}
 	if small == nil {
 		return ""

@@ -72,7 +72,7 @@ func (r *Result) aboutOverfill(d *LogDir, s summary, isOld bool) statement {
 
 // endOverfill returns the cancellation, with a larger disk as its alternative.
 func (a *adviser) endOverfill() *FirstStep {
-	step, larger := a.model.cancellation(a.d.dir.volume), a.enlarge()
+	step, larger := a.result.model.cancellation(a.d.dir.volume), a.enlarge()
 	if step.Kind != FirstCancel {
 		larger.Note = step.Note
 		return larger

@@ -177,12 +177,12 @@ func (m *model) mostWritten(r *replica, period units.Millis) units.Bytes {
 // withoutRetention adapts the usage of a log on which retention does not run. It may resume at once, so the lower bound stays.
 // The log keeps its size, and further growth is a guess.
 func (f *forecaster) withoutRetention(p *partition, size units.Bytes) {
-	_, rate := f.widened(p.topic, p.rate)
+	_, rate := f.model.widened(p.topic, p.rate)
 	for i := range f.usage {
 		l := &f.usage[i]
 		certain := max(l.high-l.guess, size)
 		l.mean = max(l.mean, size)
-		l.high = max(l.high, sum(size, written(rate, f.times[i])))
+		l.high = max(l.high, sum(size, written(rate, f.model.times[i])))
 		l.guess = l.high - certain
 	}
 }

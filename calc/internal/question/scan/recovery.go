@@ -18,7 +18,7 @@ import (
 
 // outage is a failure, with its brokers and log directories grouped by the steps that they need.
 type outage struct {
-	*model
+	model *model
 	*Failure
 	on platform
 
@@ -56,7 +56,7 @@ func (o *outage) addFailed(b *snapshot.Broker) {
 		o.unseen = append(o.unseen, b)
 	}
 	for _, d := range dirs {
-		if o.lacksRoom(d) && !slices.ContainsFunc(o.short, d.sharesVolume) {
+		if o.model.lacksRoom(d) && !slices.ContainsFunc(o.short, d.sharesVolume) {
 			o.short = append(o.short, d)
 		}
 	}
@@ -109,8 +109,8 @@ func (m *model) recoverySteps(f *Failure, asked []*plan) []Step {
 		o.add(o.repair())
 		for _, b := range o.failed {
 			for _, d := range placesOf(b) {
-				if o.isDown(d) {
-					o.add(o.checkRoom([]place{d}, o.roomSize(o.roomAt(d, nil))))
+				if o.model.isDown(d) {
+					o.add(o.checkRoom([]place{d}, o.model.roomSize(o.model.roomAt(d, nil))))
 				}
 			}
 		}
@@ -131,7 +131,7 @@ func (o *outage) add(steps ...Step) { o.steps = append(o.steps, steps...) }
 
 // repair returns the step for brokers that have room for a start.
 func (o *outage) repair() Step {
-	if o.anyMayHaveStopped() && !o.logShowsFailure() && len(o.Offline) == 0 { // nothing shows an error, and the stop may be planned
+	if o.model.anyMayHaveStopped() && !o.model.logShowsFailure() && len(o.Offline) == 0 { // nothing shows an error, and the stop may be planned
 		return newStep(StepRepair, "Look for an error in the broker's server.log",
 			`The volume has room for a start. After "No space left on device", make more room first, or the error returns.`)
 	}
@@ -154,12 +154,12 @@ func (o *outage) which() string {
 }
 
 func (o *outage) allStopped() bool {
-	return o.failed != nil && o.serving == nil && !slices.ContainsFunc(o.failed, func(b *snapshot.Broker) bool { return !o.hasEnded(b) })
+	return o.failed != nil && o.serving == nil && !slices.ContainsFunc(o.failed, func(b *snapshot.Broker) bool { return !o.model.hasEnded(b) })
 }
 
 func (o *outage) largestRoom(dirs []place) (largest units.Bytes) {
 	for _, d := range dirs {
-		largest = max(largest, o.roomSize(o.roomAt(d, nil)))
+		largest = max(largest, o.model.roomSize(o.model.roomAt(d, nil)))
 	}
 	return largest
 }
@@ -190,12 +190,12 @@ func placeList(dirs []place) string {
 func otherWays(d place) string { return fmt.Sprintf("--free SIZE --on %s shows other ways.", d.flag()) }
 
 func (o *outage) makeRoomWhileServing() {
-	step := o.on.enlarge(placeList(o.serving), o.units.Size(o.largestRoom(o.serving)))
+	step := o.on.enlarge(placeList(o.serving), o.model.units.Size(o.largestRoom(o.serving)))
 	step.Text = sentences("The next write takes the log directory offline.", step.Text)
 	if !o.serving[0].isServed() { // only files show it, and they do not show whether the broker runs
 		step.Text = sentences(step.Text, "If the broker has already stopped, start it only with that much room.")
 	}
-	if o.in.Free == 0 { // the user has not used --free yet
+	if o.model.in.Free == 0 { // the user has not used --free yet
 		step.Text = sentences(step.Text, otherWays(o.serving[0]))
 	}
 	o.add(step)
@@ -220,7 +220,7 @@ func (o *outage) lookAtDisks() {
 			text = "Run this on each controller, and add the files to the scan."
 		}
 		b := &snapshot.Broker{ID: -1}
-		for _, dir := range o.loggedDirs() {
+		for _, dir := range o.model.loggedDirs() {
 			b.LogDirs = append(b.LogDirs, snapshot.LogDir{Path: dir})
 		}
 		o.add(o.listFiles(title, text, b))
@@ -281,7 +281,7 @@ func listingCommand(b *snapshot.Broker) string {
 
 // stop returns the step that stops some brokers.
 func (o *outage) stop(brokers []*snapshot.Broker) Step {
-	effect, blocked := o.stopEffect(brokers[0])
+	effect, blocked := o.model.stopEffect(brokers[0])
 	title := fmt.Sprintf("Stop %s", brokerNames(brokers))
 	switch {
 	case len(brokers) > 1: // the effect is calculated for one stopped broker, and does not hold for several
@@ -294,9 +294,9 @@ func (o *outage) stop(brokers []*snapshot.Broker) Step {
 
 // checkRoom returns the step that checks that each of dirs has at least size free.
 func (o *outage) checkRoom(dirs []place, size units.Bytes) Step {
-	title := fmt.Sprintf("Check that %s is free in %s", o.units.Size(size), placeList(dirs))
+	title := fmt.Sprintf("Check that %s is free in %s", o.model.units.Size(size), placeList(dirs))
 	step := newStep(StepCheckRoom, title, o.on.shell())
-	if slices.ContainsFunc(dirs, func(d place) bool { return o.roomAt(d, nil).copies > 0 }) {
+	if slices.ContainsFunc(dirs, func(d place) bool { return o.model.roomAt(d, nil).copies > 0 }) {
 		step.Text = sentences("The log cleaner needs room too, because it repeats its unfinished copy (.log.cleaned) after the start.", step.Text)
 	}
 	for _, d := range dirs {
@@ -311,28 +311,28 @@ func (o *outage) checkRoom(dirs []place, size units.Bytes) Step {
 // copy what they have missed, which needs more room.
 func (o *outage) checkRoomAfter(p *plan) {
 	step := o.checkRoom([]place{p.at}, p.left())
-	if kept := o.roomAt(p.at, nil); kept.afterStart() > o.roomAt(p.at, p.gone).afterStart() && step.Commands != nil {
+	if kept := o.model.roomAt(p.at, nil); kept.afterStart() > o.model.roomAt(p.at, p.gone).afterStart() && step.Commands != nil {
 		var paths []string
 		for _, r := range p.gone {
 			paths = append(paths, r.path())
 		}
-		larger := o.roomSize(kept)
+		larger := o.model.roomSize(kept)
 		step.Commands = []string{advice.CheckRoomUnlessKept(p.at.Path, p.left(), paths, larger)}
 		step.Text = sentences(fmt.Sprintf("With %s still there, the command requires %s.",
-			replicaList(p.gone), o.units.Size(larger)), step.Text)
+			replicaList(p.gone), o.model.units.Size(larger)), step.Text)
 	}
 	o.add(step)
 }
 
 // checkUnseenRoom adds the check for volumes that were not measured or listed. Without their capacity, it asks for the largest reserve.
 func (o *outage) checkUnseenRoom() {
-	size := o.roomSize(room{reserve: maxVolumeReserve})
+	size := o.model.roomSize(room{reserve: maxVolumeReserve})
 	for _, b := range o.unseen {
-		size = max(size, o.roomSize(o.unseenRoom(b)))
+		size = max(size, o.model.roomSize(o.model.unseenRoom(b)))
 	}
-	title := fmt.Sprintf("Check that each log directory has %s free, plus what it has missed", o.units.Size(size))
+	title := fmt.Sprintf("Check that each log directory has %s free, plus what it has missed", o.model.units.Size(size))
 	if o.failed == nil && o.NoController {
-		title = fmt.Sprintf("Check that each metadata log directory has %s free", o.units.Size(size))
+		title = fmt.Sprintf("Check that each metadata log directory has %s free", o.model.units.Size(size))
 	}
 	text := "A scan with the listing prints the exact size and a command."
 	// Amazon MSK gives no listing, and a scan calculates the room only for brokers.
@@ -366,20 +366,20 @@ func (o *outage) start() {
 		var restart string
 		// Files do not show whether a broker runs (State is ""). With several log directories, it outlives the failure of one, and a start
 		// alone would leave that directory offline. No restart is needed if its process is known to have ended, or if a step has stopped it.
-		if i := slices.IndexFunc(stopped, func(b *snapshot.Broker) bool { return b.State == "" && !o.hasEnded(b) && !o.stops(b) }); i >= 0 {
-			effect, _ := o.stopEffect(stopped[i])
+		if i := slices.IndexFunc(stopped, func(b *snapshot.Broker) bool { return b.State == "" && !o.model.hasEnded(b) && !o.stops(b) }); i >= 0 {
+			effect, _ := o.model.stopEffect(stopped[i])
 			restart = sentences(textfmt.Plural(len(stopped), "If it still runs, restart it.", "Restart any that still runs, one at a time."), effect)
 		}
-		o.add(newStep(StepStart, fmt.Sprintf("Only then start %s", which), sentences(o.recoveryLoss(stopped...), o.on.start(false), restart, caution)))
+		o.add(newStep(StepStart, fmt.Sprintf("Only then start %s", which), sentences(o.model.recoveryLoss(stopped...), o.on.start(false), restart, caution)))
 		caution = ""
 	}
 	for _, b := range running {
-		effect, blocked := o.stopEffect(b)
+		effect, blocked := o.model.stopEffect(b)
 		title := fmt.Sprintf("Only then restart %s", brokerName(b))
 		if blocked != nil {
 			title = fmt.Sprintf("Only then restart %s, which blocks writes to %s", brokerName(b), firstOf(blocked, 1))
 		}
-		o.add(newStep(StepRestart, title, sentences(o.recoveryLoss(b), "A log directory stays offline until then.", o.on.start(true), effect, caution)))
+		o.add(newStep(StepRestart, title, sentences(o.model.recoveryLoss(b), "A log directory stays offline until then.", o.on.start(true), effect, caution)))
 		caution = ""
 	}
 }

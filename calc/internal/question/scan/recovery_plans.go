@@ -68,7 +68,7 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 		}
 		dirs = append(dirs, p.at)
 		goal = max(goal, p.goal())
-		missed = max(missed, o.roomAt(p.at, nil).missed)
+		missed = max(missed, o.model.roomAt(p.at, nil).missed)
 		switch {
 		case o.on == inMSK: // the other ways need access to the files
 		case p.lastResort != nil: // the steps that follow delete records
@@ -82,10 +82,10 @@ func (o *outage) enlarge(alternative bool, selects func(*plan) bool) {
 	if dirs == nil {
 		return
 	}
-	step := o.on.enlarge(placeList(dirs), o.units.Size(goal))
+	step := o.on.enlarge(placeList(dirs), o.model.units.Size(goal))
 	// After its start, a broker copies the records that it has missed, and needs room for them.
 	if missed > 0 {
-		step.Text = sentences(step.Text, fmt.Sprintf("The size includes about %s that the broker has missed.", o.units.Size(missed)))
+		step.Text = sentences(step.Text, fmt.Sprintf("The size includes about %s that the broker has missed.", o.model.units.Size(missed)))
 	} else if len(o.model.Brokers) == 1 && !isRunning(dirs[0].broker) {
 		// The files of a single broker do not show the leaders' offsets, so the size lacks that amount.
 		step.Text = sentences(step.Text, "With replication, add room for what the broker has missed.")

@@ -13,7 +13,7 @@ import (
 
 // forecaster simulates replicas. It keeps the last result, which the other replicas of a partition share.
 type forecaster struct {
-	*model
+	model      *model
 	log        *snapshot.Log
 	config     *config
 	usage      usage
@@ -135,10 +135,10 @@ func (f *forecaster) markGuess(size units.Bytes, age units.Millis) {
 	for i := range f.usage {
 		l := &f.usage[i]
 		l.low = min(l.low, size)
-		if f.times[i] <= age {
+		if f.model.times[i] <= age {
 			likely = max(likely, l.high)
-		} else if i > 0 && f.times[i-1] < age { // the age ends within this interval, so a part of its growth is likely
-			likely += scaled(l.high-likely, age-f.times[i-1], f.times[i]-f.times[i-1])
+		} else if i > 0 && f.model.times[i-1] < age { // the age ends within this interval, so a part of its growth is likely
+			likely += scaled(l.high-likely, age-f.model.times[i-1], f.model.times[i]-f.model.times[i-1])
 		}
 		l.guess = max(l.high-likely, 0)
 	}
@@ -168,11 +168,11 @@ func (f *forecaster) shapeOf(r *replica, c *config) (s shape, ok bool) {
 	// the time in which the log was written. The bounds of the throughput are in 32nds of the mean, and the keys in parts of the size.
 	size := p.largest.Bytes
 	s = shape{
-		past: t.today.log, config: *c, margin: f.hasMargin(t), size: rounded(size, 2), span: rounded(timeToWrite(size, p.rate.Mean), 5),
+		past: t.today.log, config: *c, margin: f.model.hasMargin(t), size: rounded(size, 2), span: rounded(timeToWrite(size, p.rate.Mean), 5),
 		low: int(scaled(int64(32), p.rate.Low, p.rate.Mean)), high: int(scaled(int64(32), p.rate.High, p.rate.Mean)),
 	}
 	// A size limit is not scaled with the log, so logs that can reach one must have nearly the same size.
-	reach := sum(size, written(p.rate.High, f.horizon))
+	reach := sum(size, written(p.rate.High, f.model.horizon))
 	if retention, limited := c.localTime(); limited {
 		reach = min(reach, sum(size, written(p.rate.High, retention)))
 	}

@@ -149,19 +149,19 @@ func (p *planner) stepsOfMove() (steps []FirstStep) {
 	moved.add(p.dir)
 	if moved.toRemove > 0 {
 		step := FirstStep{
-			Kind: FirstWait, Text: fmt.Sprintf("A running move frees %s here once it ends.", p.units.Size(p.units.Down(moved.toRemove))),
+			Kind: FirstWait, Text: fmt.Sprintf("A running move frees %s here once it ends.", p.model.units.Size(p.model.units.Down(moved.toRemove))),
 			Note: "A move can stall, so scan again to see that it advances.",
 		}
 		if moved.toCopy > 0 {
-			step.Note = sentences(fmt.Sprintf("It has %s still to copy.", p.units.Size(moved.toCopy)), step.Note)
+			step.Note = sentences(fmt.Sprintf("It has %s still to copy.", p.model.units.Size(moved.toCopy)), step.Note)
 		}
 		steps = append(steps, *step.finished())
 	}
-	if v := p.dir.volume; p.lackedByMove(v, v.usage) > 0 {
-		steps = append(steps, *p.cancellation(v).finished())
+	if v := p.dir.volume; p.model.lackedByMove(v, v.usage) > 0 {
+		steps = append(steps, *p.model.cancellation(v).finished())
 	} else if moved.received > 0 {
 		step := FirstStep{
-			Kind: FirstCheck, Text: fmt.Sprintf("A running move has copied %s here. Cancelling it frees that space.", p.units.Size(p.units.Down(moved.received))),
+			Kind: FirstCheck, Text: fmt.Sprintf("A running move has copied %s here. Cancelling it frees that space.", p.model.units.Size(p.model.units.Down(moved.received))),
 			Note: "Nothing is lost if the replicas that it was to replace are in sync.",
 		}
 		steps = append(steps, *step.finished())

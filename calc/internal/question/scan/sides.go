@@ -52,7 +52,7 @@ func (c *continuation) on(side traffic.Side) sizes {
 		if side == traffic.High && r.isLike(c.runOn(traffic.Mean)) { // this saves a simulation
 			return c.on(traffic.Mean)
 		}
-		r.simulate(c.times, p.topic.parts, &c.sizeSeries)
+		r.simulate(c.model.times, p.topic.parts, &c.sizeSeries)
 		out := sizes{size: slices.Clone(c.sizeSeries.high)}
 		if side == traffic.Low {
 			copy(out.size, c.sizeSeries.at)
@@ -72,7 +72,7 @@ func (c *continuation) on(side traffic.Side) sizes {
 func (c *continuation) runOn(side traffic.Side) run {
 	if c.sides == nil {
 		p := c.replica.partition
-		low, high := c.runs(p, c.log, c.replica.stalled, c.config)
+		low, high := c.model.runs(p, c.log, c.replica.stalled, c.config)
 		mean := p.meanRun(&low, &high)
 		if c.guessesKeys {
 			mean = withStoredKeys(mean, c.log, c.config)

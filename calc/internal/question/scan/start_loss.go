@@ -174,8 +174,8 @@ func (m *model) withStartLoss(findings []Finding) []Finding {
 // stepOf returns the step of a cause, with the loss if it starts the broker.
 func (a *adviser) stepOf(c *cause) *FirstStep {
 	step := c.step(a, c)
-	if a.model.needsStart(c.finding) {
-		step.Loss = sentences(step.Loss, a.model.startLoss(a.d.dir.Broker))
+	if a.result.model.needsStart(c.finding) {
+		step.Loss = sentences(step.Loss, a.result.model.startLoss(a.d.dir.Broker))
 	}
 	return step
 }

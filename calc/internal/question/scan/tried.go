@@ -108,7 +108,7 @@ func (m *model) try() {
 // deletedBy returns what a config deletes of a replica, once the next retention check has run and its files are gone. What today's config deletes
 // anyway does not count, nor do records that are not written yet. The forecasters have the same times.
 func deletedBy(without, with *forecaster, r *replica, today, planned *config) units.Bytes {
-	at := afterDeletion(with.times, planned)
+	at := afterDeletion(with.model.times, planned)
 	kept := min(without.usageOf(r, today)[at].mean, r.size())
 	return max(kept-with.usageOf(r, planned)[at].mean, 0)
 }

@@ -67,7 +67,7 @@ func (s *solver) solution(a *attempt, both *placements) (*Solution, error) {
 	s.addTopics(r, a)
 	s.addComparison(r, a)
 	s.addAssumptions(r, a)
-	r.Assumed = cluster.MergeAssumptions(s.scenario.Assumed, r.Assumed)
+	r.Assumed = cluster.MergeAssumptions(s.scenario.Input.Assumed, r.Assumed)
 	if s.template.Autoscaling != nil {
 		r.Assumed = cluster.MergeAssumptions(s.scenario.AutoscalingOn("").Assumed(), r.Assumed)
 	}

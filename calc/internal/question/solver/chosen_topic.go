@@ -36,7 +36,7 @@ func (s *solver) chooseTopic() error {
 	}
 	// A setting for the solved key contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's
 	// value, from which the throughput of a measured size is inferred.
-	if _, typed := typedValue(s.scenario.Settings, name+":"+key); typed && !s.question.IgnoreSolved && !s.inferred() {
+	if _, typed := typedValue(s.scenario.Input.Settings, name+":"+key); typed && !s.question.IgnoreSolved && !s.inferred() {
 		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
 	return s.vary([]int{i})

@@ -47,7 +47,7 @@ func (s *solver) headlineFact(r *Solution, a *attempt) brief.Part {
 	} else if s.template.Balanced && !s.reassigns && !r.showsBoth() { // a needed reassignment, or two figures, say so already
 		fact = brief.IfBalanced{Balanced: fact}
 	}
-	if r.Cost != nil && !r.showsBoth() && !s.scenario.IsCompared() {
+	if r.Cost != nil && !r.showsBoth() && !s.scenario.Input.IsCompared() {
 		fact = brief.Priced{Fact: fact, Cost: r.cost.Cost}
 	}
 	// A solved broker count is the smallest for the disk space alone, and may be too small for heavy writes.
@@ -109,7 +109,7 @@ func (s *solver) decidingAssumptions(r *Solution, w *workload, c *clusterSum) (s
 		case "retention.ms": // only if no topic has a retention setting
 			decides = s.defaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
-			fromFile := a.Value != "1" && len(s.scenario.Files) > 0
+			fromFile := a.Value != "1" && len(s.scenario.Input.Files) > 0
 			decides = s.target == SizeLimit || s.solvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
 			decides = s.question.assumesWrites && a.Value != ""

@@ -64,7 +64,7 @@ func (s *solver) addNextSteps(d *brief.Draft, own *brief.Entry, r *Solution, a *
 	}
 	raisesLimits := s.addRaisedLimits(d, a)
 	s.addStepToTraffic(d, own, a)
-	changesAll := s.scenario.IsCompared() && s.named == nil && s.question.Topic == "" && len(r.Varied) > 1
+	changesAll := s.scenario.Input.IsCompared() && s.named == nil && s.question.Topic == "" && len(r.Varied) > 1
 	if s.target == Retention && len(s.varied) > 1 || changesAll || raisesLimits {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
@@ -89,11 +89,11 @@ func (s *solver) topicToConfigure(r *Solution, a *attempt) *TopicResult {
 	switch {
 	case solved < 0, len(r.Topics) > 1 && s.chosenName() == "":
 		return nil
-	case s.scenario.IsDiskUsage(r.Topics[solved].Name): // it stands for the used space, and is no real topic
+	case s.scenario.Input.IsDiskUsage(r.Topics[solved].Name): // it stands for the used space, and is no real topic
 		return nil
 	case a.keepsLimits, a.sizeLimit == noSizeLimit && !s.hasSizeLimit(), a.retention == units.Unlimited: // today's size limits fit
 		return nil
-	case s.scenario.IsCompared() && s.mayLose(a): // the change rests on an assumed retention
+	case s.scenario.Input.IsCompared() && s.mayLose(a): // the change rests on an assumed retention
 		return nil
 	case r.Paused != nil: // the topic must keep its retention until its move has ended
 		return nil

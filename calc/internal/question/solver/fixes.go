@@ -55,8 +55,8 @@ func changesSegments(settings []core.Pair) bool {
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
 func (s *solver) hasOwn(t *cluster.Topic, key string) bool {
-	_, typed := typedValue(s.scenario.Settings, t.Name+":"+key)
-	return typed && s.scenario.Document == nil
+	_, typed := typedValue(s.scenario.Input.Settings, t.Name+":"+key)
+	return typed && s.scenario.Input.Document == nil
 }
 
 // keyOf returns the key that changes a setting of one topic. The only topic usually needs no name.

@@ -46,11 +46,11 @@ func TestAFixForSizeLimitsKeepsRemoteRecords(t *testing.T) {
 		lower := fixes[len(fixes)-1]
 		fixed, err := in.With(nil, ask("", strings.Join(lower.Settings, " ")).Settings).Cluster()
 		require.NoError(t, err)
-		for i := range fixed.Topics {
-			log := cluster.LogOf(fixed.Description, &fixed.Topics[i])
+		for i := range fixed.Description.Topics {
+			log := cluster.LogOf(fixed.Description, &fixed.Description.Topics[i])
 			_, local := log.LocalRetention()
 			assert.Less(t, local, 100*units.GiB, lower.Settings)
-			assert.Equal(t, slices.Contains(tiered, fixed.Topics[i].Name), log.RetentionBytes == 100*units.GiB, lower.Settings)
+			assert.Equal(t, slices.Contains(tiered, fixed.Description.Topics[i].Name), log.RetentionBytes == 100*units.GiB, lower.Settings)
 		}
 	}
 }

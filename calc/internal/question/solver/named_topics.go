@@ -74,7 +74,7 @@ func (s *solver) namesAt(indexes []int) (names []string) {
 
 // topicList is [cluster.TopicList] for topics that may include the remainder of disk.used, which has no name.
 func (s *solver) topicList(names []string) string {
-	switch others := slices.DeleteFunc(slices.Clone(names), s.scenario.IsDiskUsage); len(others) {
+	switch others := slices.DeleteFunc(slices.Clone(names), s.scenario.Input.IsDiskUsage); len(others) {
 	case len(names):
 		return cluster.TopicList(names)
 	case 0:

@@ -9,7 +9,7 @@ import (
 func (s *solver) staysOnTodaysDisks(a *attempt) bool {
 	c := a.placement.Cluster
 	mayHaveAssignment := len(s.existing) > 0 || cluster.NamesBrokers(s.topics) // a search for brokers does not use it
-	return s.scenario.IsCompared() && c.Used != nil && c.Used.IsOn(c) && !c.Balanced && !mayHaveAssignment && !cluster.ChangesReplication(a.topics)
+	return s.scenario.Input.IsCompared() && c.Used != nil && c.Used.IsOn(c) && !c.Balanced && !mayHaveAssignment && !cluster.ChangesReplication(a.topics)
 }
 
 // fitsAfterRemoval reports whether an attempt with fewer brokers also fits in the placement that a comparison shows and exports.

@@ -38,7 +38,7 @@ func (s *solver) assumeServiceBrokers() {
 // whole instance, it also divides the given disk among the brokers.
 func (s *solver) checkService() error {
 	// The brokers of a new plan with disks only stand for a total, which the answer names.
-	if in := s.scenario; s.question.For == Brokers && in.ChoosesBrokers() && (!in.IsNew() || in.HasTotalStorage()) {
+	if in := s.scenario; s.question.For == Brokers && in.ChoosesBrokers() && (!in.IsNew() || in.Input.HasTotalStorage()) {
 		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Name)
 	}
 	if s.target == Brokers {

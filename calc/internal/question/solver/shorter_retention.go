@@ -37,7 +37,7 @@ func (s *solver) mayCut(t *cluster.Topic) bool {
 // a decision to keep everything, and stays. So does that of a topic with a replica that is moving between log directories, because Kafka
 // does not apply retention to that replica. If today's time is only assumed, nobody knows what a shorter one would delete.
 func (s *solver) cuttableTopics(a *attempt) (all []cuttable) {
-	w, paused := a.workload, cluster.PausedTopics(s.scenario.Inventory)
+	w, paused := a.workload, cluster.PausedTopics(s.scenario.Input.Inventory)
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i := range a.topics.Topics {
 		t, first := &a.topics.Topics[i], next

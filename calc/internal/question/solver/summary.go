@@ -196,7 +196,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 		if kept := s.keptBySize(a); kept.Time != units.Never {
 			r.only = append(r.only, brief.KeptBySize(kept))
 		}
-		if s.scenario.IsCompared() {
+		if s.scenario.Input.IsCompared() {
 			r.value.Topics = s.variedNames()
 		}
 		r.Notes = append(r.Notes, "The size limit (retention.bytes) keeps the topics within the disk.")

@@ -76,7 +76,7 @@ func (s *solver) chooseTarget(typed []core.Pair) error {
 	}
 	// A load alone is sized for the smallest cluster. The size limit for that is the cautious one, because more brokers each store less.
 	// A total storage is the same for any number.
-	if s.onlyLoad || s.brokers == 0 && (s.target == SizeLimit || s.target != Brokers && s.scenario.HasTotalStorage()) {
+	if s.onlyLoad || s.brokers == 0 && (s.target == SizeLimit || s.target != Brokers && s.scenario.Input.HasTotalStorage()) {
 		s.assumeBrokers()
 	}
 	// Nothing but the default retention time then decides how much the topics store.
@@ -85,7 +85,9 @@ func (s *solver) chooseTarget(typed []core.Pair) error {
 }
 
 // seesRunningCluster reports whether the files include a snapshot or listings of a running cluster.
-func (s *solver) seesRunningCluster() bool { return cluster.Observed(s.scenario.Inventory) != nil }
+func (s *solver) seesRunningCluster() bool {
+	return cluster.Observed(s.scenario.Input.Inventory) != nil
+}
 
 // solvesTopicConfig reports whether the answer is a retention time or a size limit.
 func (s *solver) solvesTopicConfig() bool { return s.target == Retention || s.target == SizeLimit }
@@ -194,7 +196,7 @@ func (s *solver) isSpared(t *cluster.Topic) bool { return len(s.topics.Topics) >
 // assumeBrokers supplies the fewest brokers that the topics need.
 func (s *solver) assumeBrokers() {
 	var assumed core.Assumption
-	s.brokers, assumed = cluster.AssumedBrokers(s.replication(), s.racks, cluster.LeastBrokers(s.scenario.ServiceID))
+	s.brokers, assumed = cluster.AssumedBrokers(s.replication(), s.racks, cluster.LeastBrokers(s.scenario.Input.ServiceID))
 	s.assumed = append(s.assumed, assumed)
 }
 
@@ -215,7 +217,7 @@ func (s *solver) chooseVaried() error {
 		if s.service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p core.Pair) bool { return p.Key == key }) {
 			inherited = append(inherited, i)
 		}
-		for _, p := range s.scenario.Settings {
+		for _, p := range s.scenario.Input.Settings {
 			if row, _, _ := core.SettingOf(p.Key); row.Key == key {
 				typed = p.Key
 			}

@@ -48,7 +48,7 @@ func racksNote(counts []int) string {
 // addEqualRacks offers the next number of brokers that the racks of a new cluster divide. It promises no saving: with room for a lost
 // broker, equal racks can need more disk in total.
 func (s *solver) addEqualRacks(d *brief.Draft, r *Solution, a *attempt) {
-	isNew := !s.scenario.IsCompared() && !cluster.NamesBrokers(s.topics) &&
+	isNew := !s.scenario.Input.IsCompared() && !cluster.NamesBrokers(s.topics) &&
 		!slices.ContainsFunc(s.topics.Topics, func(t cluster.Topic) bool { return cluster.IsRunning(&t) })
 	if !isNew || !s.ordersVolumes() || s.survive != Normal {
 		return

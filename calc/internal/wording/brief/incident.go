@@ -24,11 +24,11 @@ func (b *Brief) isUrgent(f Fix) bool {
 
 // splitPurchases returns the fixes that get a row, and the purchases that share one line after a fix which only buys some days.
 func (s *screen) splitPurchases() (fixes, later []Fix) {
-	if s.style.Details || len(s.Fixes) == 0 || !s.isUrgent(s.Fixes[0]) || s.Fixes[0].Until == 0 {
-		return s.Fixes, nil
+	if s.style.Details || len(s.brief.Fixes) == 0 || !s.brief.isUrgent(s.brief.Fixes[0]) || s.brief.Fixes[0].Until == 0 {
+		return s.brief.Fixes, nil
 	}
-	for _, f := range s.Fixes {
-		isPurchase := f.Until > s.Fixes[0].Until && len(f.Settings) > 0 && f.Short == "" && !f.Change.Deletes()
+	for _, f := range s.brief.Fixes {
+		isPurchase := f.Until > s.brief.Fixes[0].Until && len(f.Settings) > 0 && f.Short == "" && !f.Change.Deletes()
 		if isPurchase && (later == nil || f.Until == later[0].Until) {
 			later = append(later, f)
 		} else {
@@ -53,6 +53,6 @@ func (s *screen) laterRow(purchases []Fix) []stepRow {
 	for _, f := range purchases {
 		choices = append(choices, strings.Join(f.Settings, " "))
 	}
-	line := s.Words().Say("%s, for %s of this growth", textfmt.Or(choices), Horizon(purchases[0].Until))
+	line := s.brief.Words().Say("%s, for %s of this growth", textfmt.Or(choices), Horizon(purchases[0].Until))
 	return labelled("Later", Step{For: format.SpellOut(line.String())})
 }

@@ -16,7 +16,7 @@ import (
 // deadline returns today's level, and what happens without the change or its remedy. It leads with a date only if the change prevents
 // that. isDated reports that it says when today's disks are full.
 func (r *report) deadline() (markdown string, isDated bool) {
-	first, w := r.Decision.First, r.Words()
+	first, w := r.Decision.First, r.brief.Words()
 	if first == nil || first.Peak.Size == 0 {
 		return "", false
 	}
@@ -36,20 +36,20 @@ func (p Prospect) isBetterThan(other Prospect) bool {
 }
 
 func (r *report) isAboveToday(p Prospect) bool {
-	return r.Limit.Status(p.Today.Bytes, p.Today.Size) != OK
+	return r.brief.Limit.Status(p.Today.Bytes, p.Today.Size) != OK
 }
 
 // when returns the time by which the change is needed, or nil if it is not known.
 func (r *report) when(first Prospect) Part {
-	w, at, date := r.Words(), first.AboveAt, first.above()
+	w, at, date := r.brief.Words(), first.AboveAt, first.above()
 	if at == 0 && first.Full != nil {
 		at, date = first.Full.At, cmp.Or(first.full().distant, format.Date(first.Full.At))
 	}
-	load := slices.IndexFunc(r.Appendix.Changes, func(e Edit) bool { return e.IsLoad })
+	load := slices.IndexFunc(r.brief.Appendix.Changes, func(e Edit) bool { return e.IsLoad })
 	switch hasRemedy := r.Decision.Remedy != 0; {
 	case r.isAboveToday(first):
-	case hasRemedy && load >= 0 && (at == 0 || at >= r.Appendix.Changes[load].Starts):
-		if starts := r.Appendix.Changes[load].Starts; starts > 0 && r.dayAfter(starts) != "" {
+	case hasRemedy && load >= 0 && (at == 0 || at >= r.brief.Appendix.Changes[load].Starts):
+		if starts := r.brief.Appendix.Changes[load].Starts; starts > 0 && r.dayAfter(starts) != "" {
 			return w.Say("before the load starts on %s, in %s", r.dayAfter(starts), Later(starts))
 		} else if starts > 0 {
 			return w.Say("before the load starts in %s", Later(starts))
@@ -61,7 +61,7 @@ func (r *report) when(first Prospect) Part {
 		return w.Say("before the rest of the change")
 	case at > 0:
 		return r.by(at, date)
-	case first.Full == nil && (first.Within > 0 || !first.IsSteady || r.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
+	case first.Full == nil && (first.Within > 0 || !first.IsSteady || r.brief.Limit.Status(first.Peak.Bytes, first.Peak.Size) == OK):
 		return nil
 	}
 	return w.Say("now")
@@ -88,7 +88,7 @@ func (d Deadlines) full() FullAt {
 
 // levelToday returns words such as "the fullest disk reaches 62 % today, and grows by 18 GB per day". It is nil without a level.
 func (r *report) levelToday(p Prospect) Part {
-	w := r.Words()
+	w := r.brief.Words()
 	if p.Today.Bytes == 0 || p.Today.Size == 0 {
 		return nil
 	}
@@ -101,7 +101,7 @@ func (r *report) levelToday(p Prospect) Part {
 	} else if p.Today.Bytes > p.Today.Size {
 		level = w.Say("today's data needs %s of %s", r.level(p.Today), r.judged(w.Say("the fullest disk")))
 	} else if r.isAboveToday(p) {
-		level = w.Say("%s, which is above the %s limit", level, r.Limit)
+		level = w.Say("%s, which is above the %s limit", level, r.brief.Limit)
 	}
 	switch {
 	case p.Daily > 0:
@@ -115,7 +115,7 @@ func (r *report) levelToday(p Prospect) Part {
 // judged returns the words for a disk, unless the percentages are those of an instance.
 func (r *report) judged(disk Part) Part {
 	if r.isOfInstance() {
-		return r.Words().Say("the storage")
+		return r.brief.Words().Say("the storage")
 	}
 	return disk
 }
@@ -123,14 +123,14 @@ func (r *report) judged(disk Part) Part {
 // prospect returns words such as "without the change, the disk passes the 80 % limit after 30 days, and is full after 63 days". It is nil
 // if today's level says it all.
 func (r *report) prospect(p Prospect) Part {
-	w := r.Words()
+	w := r.brief.Words()
 	disk := r.judged(w.Say("the disk"))
 	if p.Today.Bytes == 0 {
 		disk = r.judged(w.Say("the fullest disk"))
 	}
 	var fact Part
 	if p.AboveAt > 0 && !r.isAboveToday(p) {
-		fact = w.Say("%s passes the %s limit after %s", disk, r.Limit, p.above())
+		fact = w.Say("%s passes the %s limit after %s", disk, r.brief.Limit, p.above())
 	}
 	switch {
 	case p.Full != nil && fact != nil && p.Full.isFull() && p.Full.Ceiling.Proviso == usage.Always:
@@ -138,7 +138,7 @@ func (r *report) prospect(p Prospect) Part {
 	case p.Full != nil:
 		fact = w.Join(", and ", fact, p.full().on(w, disk))
 	case fact != nil:
-	case r.level(p.Peak) == r.level(p.Today), p.IsSteady && p.Within == 0 && r.Limit.Status(p.Peak.Bytes, p.Peak.Size) == OK:
+	case r.level(p.Peak) == r.level(p.Today), p.IsSteady && p.Within == 0 && r.brief.Limit.Status(p.Peak.Bytes, p.Peak.Size) == OK:
 		return nil
 	default:
 		fact = w.Say("%s needs %s", disk, r.peak(p))

@@ -48,7 +48,7 @@ func (r *report) runsOut() string {
 	if o.Earliest == nil || r.dayAfter(0) == "" {
 		return ""
 	}
-	w, from := r.Words(), r.dayAfter(*o.Earliest)
+	w, from := r.brief.Words(), r.dayAfter(*o.Earliest)
 	when := w.Say("the space may run out on %s or later", from)
 	if o.Latest != nil && r.dayAfter(*o.Latest) == from {
 		when = w.Say("the space runs out on %s", from)

@@ -14,7 +14,7 @@ import (
 
 // stages writes their table. It has the changes of a cut that ends, which the schedule then leaves out.
 func (r *report) stages() {
-	e, w := r.Event(), r.Words()
+	e, w := r.brief.Event(), r.brief.Words()
 	if e == nil {
 		return
 	}
@@ -37,7 +37,7 @@ func (r *report) stages() {
 
 // atStage says what changes at a stage, and which records that deletes.
 func (r *report) atStage(e *Event, s usage.Stage) string {
-	w := r.Words()
+	w := r.brief.Words()
 	say := func(p Part) string { return text(format.SpellOut(p.Phrase(w).String())) }
 	var notes []string
 	switch {
@@ -54,7 +54,7 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 	case s.Kind == usage.StagePeak, s.Kind == usage.StageToday && e.LoadEnds == 0:
 		return ""
 	}
-	steps := slices.DeleteFunc(slices.Clone(r.Appendix.Schedule), func(step Scheduled) bool { return !step.IsOfCut || step.At != s.At })
+	steps := slices.DeleteFunc(slices.Clone(r.brief.Appendix.Schedule), func(step Scheduled) bool { return !step.IsOfCut || step.At != s.At })
 	const most = 3
 	for _, step := range steps[:min(len(steps), most)] {
 		if notes = append(notes, say(step.Does)); step.Loss != nil {

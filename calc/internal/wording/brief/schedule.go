@@ -72,9 +72,9 @@ const mostScheduled = 50
 
 // schedule writes that table.
 func (r *report) schedule() {
-	w := r.Words()
+	w := r.brief.Words()
 	t := layout.Table{Title: "Scheduled changes", Rows: [][]string{{"When", "Date", "Change", "Loss"}}, Remarks: true, Words: []int{0, 1, 2}}
-	all := slices.DeleteFunc(slices.Clone(r.Appendix.Schedule), func(s Scheduled) bool { return s.IsOfCut && r.Event() != nil })
+	all := slices.DeleteFunc(slices.Clone(r.brief.Appendix.Schedule), func(s Scheduled) bool { return s.IsOfCut && r.brief.Event() != nil })
 	for i, s := range all {
 		var loss string
 		if s.Loss != nil {
@@ -94,7 +94,7 @@ func (r *report) schedule() {
 
 // patterns returns a sentence for each traffic pattern.
 func (r *report) patterns() (all []string) {
-	for _, pattern := range r.Appendix.Patterns {
+	for _, pattern := range r.brief.Appendix.Patterns {
 		var settings []string
 		for _, p := range pattern.Settings {
 			if p.Key == "produce.daily" || p.Key == "produce.weekly" {
@@ -116,7 +116,7 @@ func (r *report) patterns() (all []string) {
 
 // irreversible returns the warning of a report whose scheduled changes lose records, or "".
 func (r *report) irreversible() string {
-	if slices.ContainsFunc(r.Appendix.Schedule, func(s Scheduled) bool { return s.Loss != nil }) {
+	if slices.ContainsFunc(r.brief.Appendix.Schedule, func(s Scheduled) bool { return s.Loss != nil }) {
 		return "Deleted records cannot be restored."
 	}
 	return ""
