@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -92,7 +93,7 @@ func (b *builder) omitAssumed(keys ...string) {
 
 // omitUndecisive removes the assumptions that decide nothing in a card about one partition.
 func (b *builder) omitUndecisive(a *core.Answer) {
-	if !slices.ContainsFunc([]string{"topic.produce", "topic.size", "partitions", "disk", "brokers"}, a.Scenario.Input().IsSet) && b.options.Get("storage") == "" {
+	if !keyset.DescribesCluster.Any(a.Scenario.Input().IsSet) && b.options.Get("storage") == "" {
 		b.omitAssumed("partitions", "replication.factor", "copies", "edition")
 	}
 }

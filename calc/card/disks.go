@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -179,7 +180,7 @@ func (b *builder) describeCounts(r *cluster.Result) {
 		b.note(fmt.Sprintf("Assumes %d partitions of internal topics.", n*usage.InternalPartitions))
 	}
 	b.assumed = slices.DeleteFunc(slices.Clone(b.assumed), func(a core.Assumption) bool {
-		return !slices.Contains([]string{"brokers", "partitions", "replication.factor"}, a.Key)
+		return !keyset.Placement.Has(a.Key)
 	})
 	b.version = 0
 }

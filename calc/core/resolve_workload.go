@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -122,7 +123,7 @@ func (r *resolver) checkTraffic(w *workload) {
 	if len(w.series) > 0 {
 		kind, from = seriesKind(w.series), "produce.series"
 		// A series replaces all of these. One that merely repeats its default is no contradiction.
-		for _, key := range [...]string{"produce", "topic.produce", "topic.peak", "produce.daily", "produce.weekly", "produce.growth"} {
+		for _, key := range keyset.ConflictsWithSeries {
 			if text, ok := r.in.Given(key); ok && text != settings[slotRow(key)].Default && !slots[slotOf[key]].isDefault(text, r.version) {
 				r.addTo(key, bad("", "cannot be combined with produce.series, which sets the throughput").WithHint("remove one of them"))
 			}

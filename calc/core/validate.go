@@ -2,8 +2,8 @@ package core
 
 import (
 	"fmt"
-	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -19,7 +19,7 @@ const emptyPolicyTieredSince units.Version = 40200
 func ValidateTopic(in Input) error {
 	r := newResolver(in, func(s *Setting) bool {
 		// Own marks the keys of Partsize, such as produce. Of those, only these three concern Kafka.
-		return !s.Own || slices.Contains([]string{"kafka.version", "partitions", "replication.factor"}, s.Key)
+		return !s.Own || keyset.OwnButOfKafka.Has(s.Key)
 	})
 	log := r.log()
 	r.validateLog(&log)
@@ -119,7 +119,7 @@ func (r *resolver) validateBroker() {
 	}
 	// Without the topic's overrides, the broker defaults apply.
 	broker := *r
-	for _, key := range [...]string{"retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes"} {
+	for _, key := range keyset.RetentionLimits {
 		broker.in.Reset(key)
 	}
 	defaults := broker.log()

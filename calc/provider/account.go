@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
@@ -104,7 +105,7 @@ func (v *Reservation) of(r *Request, t *Topic) Reserved {
 	d.Flat = v.flat(r, t)
 	if d.Flat {
 		// These are the settings that would otherwise decide the size. The user is told that they do not affect the reservation.
-		for _, key := range []string{"retention.ms", "retention.bytes", "segment.bytes", "segment.index.bytes"} {
+		for _, key := range keyset.SizeOfLog {
 			if _, given := t.Config.Given(key); given {
 				d.Ignored = append(d.Ignored, key)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
@@ -151,7 +152,7 @@ func (j *job) settingsFor(settings ...view.Pair) view.Pairs {
 		if len(all.Only(prefix+"topic.produce", prefix+"produce")) == 0 {
 			all = append(all, view.Pair{Key: prefix + "topic.produce", Value: rate})
 		}
-		for _, measured := range []string{"topic.size", "partition.size", "oldest.record", view.MeasuredRetention} {
+		for _, measured := range keyset.Measurement {
 			all = append(all, view.Pair{Key: prefix + measured})
 		}
 	}

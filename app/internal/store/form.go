@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -57,7 +58,7 @@ var basicKeys = append([]string{"partitions", "replication.factor", "brokers", "
 var volumeKeys = append([]string{PerPartition, PerTopic}, measuredKeys...)
 
 // measuredKeys describe a topic as it is today, so they cannot be tried.
-var measuredKeys = []string{PartitionSize, TopicSize, OldestRecord, view.MeasuredRetention}
+var measuredKeys = keyset.Measurement
 
 // Field returns the field of a setting. The answer on screen says whether its value is assumed.
 func (s *Store) Field(key string) view.Field {
@@ -176,13 +177,10 @@ func (s *Store) OptionFields(more []string) (fields []view.Field) {
 	return fields
 }
 
-// unitKeys are the settings whose small numbers would mean milliseconds or bytes.
-var unitKeys = []string{"retention.ms", "local.retention.ms", view.MeasuredRetention, OldestRecord, TopicSize, PartitionSize, "disk"}
-
 // WithUnit returns what a bare number probably means, if it is too small for a retention time or a measured size. Otherwise it
 // returns "". Such a number comes from a link or a key=value text, because a field adds the unit.
 func WithUnit(key, text string) string {
-	if !slices.Contains(unitKeys, key) || strings.ContainsFunc(text, unicode.IsLetter) {
+	if !keyset.NeedsUnit.Has(key) || strings.ContainsFunc(text, unicode.IsLetter) {
 		return ""
 	}
 	read, _ := link.ReadSetting(key, text) // an invalid value has no other meaning

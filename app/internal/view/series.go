@@ -1,6 +1,7 @@
 package view
 
 import (
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -10,7 +11,7 @@ import (
 const SeriesKey = "produce.series"
 
 // ReplacedBySeries are the other settings that say what a topic receives.
-var ReplacedBySeries = []string{"produce", "topic.produce", "topic.peak", "topic.peak.hours", "topic.peak.included", "produce.daily", "produce.weekly"}
+var ReplacedBySeries = keyset.ReplacedBySeries
 
 // PastedSeries is a file with the throughput of one topic.
 type PastedSeries struct {

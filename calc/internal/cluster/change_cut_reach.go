@@ -1,10 +1,10 @@
 package cluster
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/units"
@@ -15,7 +15,7 @@ import (
 
 // IsCutLimit reports whether [RestoreKey] can end a lower value of a topic config.
 func IsCutLimit(key string) bool {
-	return slices.Contains([]string{"retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes"}, key)
+	return keyset.RetentionLimits.Has(key)
 }
 
 // ReachedTopic is a topic that has no value of its own in a change.

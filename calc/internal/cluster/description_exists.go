@@ -1,6 +1,8 @@
 package cluster
 
-import "slices"
+import (
+	"github.com/partsize/partsize/calc/conf/keyset"
+)
 
 // IsRunning reports whether the input shows replicas or records of a topic.
 func IsRunning(t *Topic) bool {
@@ -13,5 +15,5 @@ func SharesItsLoad(d *Description, t *Topic) bool {
 	_, localLimit := log.LocalRetention()
 	keysPerPartition := log.Compact && in.IsSet("record.keys") && !in.IsSet("topic.keys")
 	return log.RetentionBytes < 0 && localLimit < 0 && !t.perPartition && !keysPerPartition &&
-		!slices.ContainsFunc([]string{"produce.series", "burst.rate", "backlog"}, in.IsSet)
+		!keyset.UnsharedLoads.Any(in.IsSet)
 }

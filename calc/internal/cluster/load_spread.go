@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -113,7 +114,7 @@ func (d *Description) hasLoad(t *Topic) bool {
 }
 
 // LoadsPerPartition are the settings with a rate or a size that each partition receives.
-var LoadsPerPartition = []string{"produce", "burst.rate", "backlog"}
+var LoadsPerPartition = keyset.LoadsPerPartition
 
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
 func (d *Description) hasLoadPerPartition(t *Topic) bool {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -30,9 +31,6 @@ func (l *assumptionList) add(t *Topic, a core.Assumption) {
 		l.topics[a.Key] = append(names, t.Name)
 	}
 }
-
-// derivedKeys are the settings whose assumptions are made for the cluster, not for one partition.
-var derivedKeys = []string{"produce", "partitions", "replication.factor", "brokers", "horizon"}
 
 // topicAssumptions lists the inputs about topics that nobody specified.
 func (r *runner) topicAssumptions() []core.Assumption {
@@ -84,7 +82,7 @@ func (r *runner) topicAssumptions() []core.Assumption {
 		for _, a := range ofClass[t.classes[0]] {
 			// The class may be from another topic, whose source hides other settings.
 			hidden := slices.ContainsFunc(c.topic.unknown, func(u inventory.Unknown) bool { return u.Key == a.Key })
-			if !hidden && !slices.Contains(derivedKeys, a.Key) {
+			if !hidden && !keyset.DerivedForCluster.Has(a.Key) {
 				list.add(t, a)
 			}
 		}

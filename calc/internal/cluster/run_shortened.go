@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -30,7 +31,7 @@ func Shortened(d *Description) *Description {
 			needed, grows = max(needed, infer.ShortHorizon(c.scenario, c.settles)), grows || GrowthOf(c.input) > 0
 			shrinks = shrinks || GrowthOf(c.input) < 0 // such a log peaks at the start
 			scheduled = scheduled || c.stored.Bytes > 0 ||
-				slices.ContainsFunc([]string{"steps", "backlog", "produce.start", "produce.stop", "produce.series"}, c.input.IsSet)
+				keyset.Events.Any(c.input.IsSet)
 			if whole, settles := c.scenario.SteadyHorizon(); settles && d.Horizon == 0 {
 				horizon = max(horizon, whole) // that of remote storage
 			}

@@ -2,8 +2,8 @@ package cluster
 
 import (
 	"cmp"
-	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -58,7 +58,7 @@ func (d *Description) fillingRate(t *Topic) measured.PerDay {
 		window = min(window, max(retention, units.Second))
 	}
 	in := InputOf(d, t)
-	for _, key := range slices.Concat(SizeKeys, []string{"skew", "burst.rate", "produce.growth", "backlog", usage.LoadKey}) {
+	for _, key := range keyset.NotOfFillingRate {
 		in.Reset(key)
 	}
 	s, err := scenarioFor(in, horizon)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -101,9 +102,6 @@ func (in *Input) Factors() (settings []core.Pair) {
 	return settings
 }
 
-// describingToday are the settings of a scan that say how the cluster is, or what to judge it by.
-var describingToday = []string{"disk", "horizon", "kafka.version", "topic.keys", "record.keys", "record.value", cluster.TotalKey}
-
 // AsComparison returns the command that compares the files of a scan with its what-ifs. files replaces those of the scenario, unless it is nil.
 func (s *Scenario) AsComparison(files []cluster.File) string {
 	var today, changes []core.Pair
@@ -114,7 +112,7 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 		}
 		switch {
 		case key == "move": // only a scan has it
-		case IsGoal(key) || slices.Contains(describingToday, key):
+		case IsGoal(key) || keyset.DescribesToday.Has(key):
 			today = append(today, p)
 		default:
 			changes = append(changes, p)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -16,9 +17,6 @@ type LinkDefaults struct {
 	Problems    []FormProblem
 	Warnings    []string
 }
-
-// definedByFiles are the settings that describe the main topic and the brokers of a link.
-var definedByFiles = []string{"produce", "topic.produce", "skew", "partitions", "replication.factor", "brokers", "disk", "kafka.version", "horizon", "topic.name"}
 
 // WithLinkDefaults returns the input with the defaults and the steps of a link, unless a file is a description.
 func (in Input) WithLinkDefaults(state link.State) Input {
@@ -50,7 +48,7 @@ func defaultsOfLink(state link.State) *LinkDefaults {
 	if state.Settings.IsSet("horizon") {
 		d.Horizon = main.Horizon()
 	}
-	for _, p := range state.Pairs().Without(definedByFiles...) {
+	for _, p := range state.Pairs().Without(keyset.DefinedByFiles...) {
 		if _, _, known := core.SettingOf(p.Key); known && cluster.OwnKey(p.Key) {
 			defaults.Warnings = append(defaults.Warnings, fmt.Sprintf("The Cluster view ignores %s.", p.Key))
 		} else if known {

@@ -124,9 +124,6 @@ func (e Effect) Without(key string) Effect {
 	return e
 }
 
-// describingKeys are those that [Of] reads even if they do not change.
-var describingKeys = []string{"cleanup.policy", "remote.storage.enable", "retention.ms", "retention.bytes"}
-
 // Of returns what it does to replace one configuration with another. Only the keys of after can change. If a value is
 // unknown, the answer is for the worse case.
 func Of(before, after Config) (e Effect) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -12,10 +13,7 @@ import (
 // This file chooses between the values that brokers may have for the default of a topic config.
 
 // KeepingKeys are the topic configs that decide how much a log keeps. The policy is first, because it decides which others apply.
-var KeepingKeys = []string{
-	"cleanup.policy", "retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes",
-	"min.compaction.lag.ms", "delete.retention.ms", "segment.bytes", "segment.ms",
-}
+var KeepingKeys = keyset.Keeping
 
 // CompareKept returns a positive number if the value a of one of [KeepingKeys] keeps more data than b, and 0 if both keep the same.
 // The policy compact counts as keeping more than delete, because no record expires under it.

@@ -1,6 +1,10 @@
 package effect
 
-import "maps"
+import (
+	"maps"
+
+	"github.com/partsize/partsize/calc/conf/keyset"
+)
 
 // Trigger is the kind of change that has some effect.
 type Trigger uint8
@@ -96,18 +100,9 @@ var harmless = map[Scope][]string{
 		"remote.log.storage.system.enable",
 	},
 	TopicCreation: {"rlmm.config.remote.log.metadata.topic.num.partitions", "rlmm.config.remote.log.metadata.topic.replication.factor"},
-	Producer:      {"batch.size", "linger.ms", "enable.idempotence"},
+	Producer:      keyset.Producer,
 	Hardware:      {"brokers", "disk", "disk.sparse.files"},
-	Scenario: {
-		"topic.keys", "topic.peak", "topic.peak.hours", "topic.peak.included", "overhead",
-		"horizon", "steps", "seed", "produce", "topic.produce", "topic.size", "partition.size", "oldest.record", "measured.retention.ms",
-		"skew", "produce.daily", "produce.weekly", "produce.growth", "produce.start", "produce.stop", "produce.series", "burst.rate",
-		"burst.every", "burst.for", "burst.start", "backlog", "backlog.rate", "backlog.age", "record.key", "record.value",
-		"record.headers", "batch.records", "producers", "producer.arrivals", "transaction.interval.ms", "compression.ratio", "timestamps",
-		"timestamp.shift", "role", "fetch.batches", "remote.upload.rate", "remote.upload.latency", "remote.delete.latency", "topic.name",
-		"topic.id", "restart.all", "remote.price", "remote.outage.tolerated", "clock.skew", "record.keys", "record.keys.distribution",
-		"record.tombstones",
-	},
+	Scenario:      keyset.OfScenario,
 }
 
 // staticSynonyms are the broker defaults of topic settings that Kafka reads only at startup.

@@ -1,6 +1,7 @@
 package infer
 
 import (
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/units"
@@ -9,7 +10,7 @@ import (
 // At returns the scenario of a topic at a throughput of the whole topic, from an empty log. Without a specified horizon, it is
 // only as long as the peak needs. ok is false if it is invalid or would take too long to simulate.
 func At(in core.Input, rate measured.PerDay) (s core.Scenario, ok bool) {
-	for _, key := range [...]string{"produce", "topic.size", "partition.size", "oldest.record"} {
+	for _, key := range keyset.MeasuredOrProduced {
 		in.Reset(key)
 	}
 	set(&in, "topic.produce", rate.Rate().Text())

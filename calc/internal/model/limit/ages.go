@@ -3,6 +3,7 @@ package limit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
@@ -85,7 +86,7 @@ func UploadWait(s core.Scenario, c sim.LogConfig) units.Millis {
 // Kafka: UnifiedLog.deleteOldSegments.
 func LongestAge(s core.Scenario) (units.Millis, bool) {
 	log, in := s.Log(), s.Input()
-	if !log.Delete || log.Compact || log.RemoteStorage || slices.ContainsFunc([]string{"steps", "timestamps", "timestamp.shift", "backlog"}, in.IsSet) {
+	if !log.Delete || log.Compact || log.RemoteStorage || keyset.ShiftsAges.Any(in.IsSet) {
 		return 0, false
 	}
 	active, kept := log.MaxSegmentMs(), units.Never

@@ -1,6 +1,7 @@
 package limit
 
 import (
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
@@ -40,7 +41,7 @@ func KeptAtPeak(s core.Scenario, size units.Bytes, kept units.Millis) units.Mill
 // WithoutStoredData returns a scenario that starts with an empty log. Existing data is written at once, and would look like a burst.
 func WithoutStoredData(s core.Scenario) core.Scenario {
 	in := s.Input()
-	for _, key := range [...]string{"backlog", "backlog.rate", "backlog.age", "topic.size", "partition.size", "oldest.record"} {
+	for _, key := range keyset.StoredData {
 		in.Reset(key)
 	}
 	if empty, err := core.NewScenario(in); err == nil {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
@@ -59,19 +60,10 @@ type config struct {
 	problems                   []*units.FieldError
 }
 
-// comparedSettings are those that can change the size of a replica, apart from those in notCompared.
+// comparedSettings are those that can change the size of a replica, apart from those in keyset.NotCompared.
 var comparedSettings = slices.DeleteFunc(core.Settings(), func(s core.Setting) bool {
-	return !scenario.AffectsSize(s.Key) || slices.Contains(notCompared, s.Key) || strings.HasPrefix(s.Key, "rlmm.config.")
+	return !scenario.AffectsSize(s.Key) || keyset.NotCompared.Has(s.Key) || strings.HasPrefix(s.Key, "rlmm.config.")
 })
-
-// notCompared are the simulated settings whose value in a topic's input says nothing about a change of its size. The metadata check has
-// those of rlmm.config.
-var notCompared = []string{
-	"partitions", "replication.factor", "produce", "topic.produce", "skew", // see [changedSettings]
-	"brokers", "disk", // see [brokerChanges]
-	"kafka.version", "horizon", "seed", // of the whole simulation; the defaults of a version show in the other settings
-	"max.message.bytes", "remote.log.storage.system.enable", // they can only make the input invalid
-}
 
 // maxProblems limits how many invalid settings of a side are reported.
 const maxProblems = 100
@@ -138,7 +130,7 @@ func resolve(in core.Input) *config {
 		c.values = append(c.values, value)
 	}
 	// The simulation validates the workload of the topics that have one.
-	for _, key := range [...]string{"produce.series", "topic.size", "partition.size", "oldest.record"} {
+	for _, key := range keyset.MeasuredOrSeries {
 		in.Reset(key)
 	}
 	for _, p := range [...]core.Pair{{Key: "produce", Value: "0/s"}, {Key: "partitions", Value: "1"}, {Key: "replication.factor", Value: "1"}} {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -78,8 +79,7 @@ func (t *Topic) roll() (roll explain.Rolls, known bool) {
 // asksForRoll reports whether the roll time leads in place of the peak: the input sets the segments, and nothing about retention.
 func (t *Topic) asksForRoll(answer *why.Answer) bool {
 	peak, isPeak := answer.Headline.Fact.(explain.Peak)
-	aboutSize := []string{"retention.ms", "retention.bytes", "cleanup.policy", "remote.storage.enable", "brokers", "steps"}
-	if !isPeak || peak.Growth != explain.Settled || !t.input.HasThroughput() || slices.ContainsFunc(aboutSize, t.answer.Scenario.Input().IsSet) {
+	if !isPeak || peak.Growth != explain.Settled || !t.input.HasThroughput() || keyset.AboutSize.Any(t.answer.Scenario.Input().IsSet) {
 		return false
 	}
 	_, known := t.roll()

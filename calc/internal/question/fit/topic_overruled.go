@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/provider"
@@ -29,7 +30,7 @@ func (t *Topic) WithoutImitation(in core.Input) core.Input {
 	if t.Disks.Scenario == nil || t.Disks.Scenario.Offer() == nil || !t.Disks.Scenario.Offer().Cleans || t.Disks.Scenario.Input.KafkaDefaults || t.answer.Scenario.Log().Compact {
 		return in
 	}
-	for _, key := range []string{"segment.ms", "log.retention.check.interval.ms", "log.initial.task.delay.ms"} {
+	for _, key := range keyset.ImitatesCleanup {
 		in.Reset(key)
 	}
 	return in

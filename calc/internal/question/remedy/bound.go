@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -31,7 +32,7 @@ func (v *verifier) attemptAtBound(settings []core.Pair, b *bound) *Fix {
 		return nil
 	}
 	in := changed.Input()
-	for _, key := range [...]string{"disk", "brokers", "skew", "partitions", "num.partitions", "horizon"} {
+	for _, key := range keyset.NotOfOneReplica {
 		in.Reset(key)
 	}
 	s, ok := infer.At(in, b.rate)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -131,7 +132,7 @@ func (s *Search) apply(settings []core.Pair) (change []core.Pair, changed core.S
 		if given, _ := in.Given(p.Key); p.Value == "" || p.Value == given || p.Key != "horizon" && p.Value == in.Get(p.Key) {
 			continue
 		}
-		if s.KeepsRetention && slices.Contains(retentionKeys, p.Key) || in.Set(p.Key, p.Value) != nil {
+		if s.KeepsRetention && keyset.RetentionAndPolicy.Has(p.Key) || in.Set(p.Key, p.Value) != nil {
 			return nil, changed
 		}
 		change = append(change, p)
@@ -148,8 +149,6 @@ func retainsLess(before, after sim.LogConfig) bool {
 	from, to := outcome.LocalRetention(before), outcome.LocalRetention(after)
 	return to.Ms >= 0 && (from.Ms < 0 || to.Ms < from.Ms) || to.Bytes >= 0 && (from.Bytes < 0 || to.Bytes < from.Bytes)
 }
-
-var retentionKeys = []string{"retention.ms", "retention.bytes", "cleanup.policy"}
 
 // run simulates a change, unless the budget is used up.
 func (v *verifier) run(s core.Scenario, change []core.Pair) *Trial {

@@ -3,6 +3,7 @@ package scan
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -76,7 +77,7 @@ func (m *model) disputedDefault(t *topic) string {
 	if !m.isSnapshot() { // of files, the value that keeps the most counts
 		return ""
 	}
-	for _, key := range []string{"cleanup.policy", "retention.ms", "retention.bytes"} {
+	for _, key := range keyset.PolicyAndRetention {
 		if _, isOwn := t.Config[key]; isOwn {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -118,7 +119,7 @@ func (t *topic) exceedsSettings(r *resolver, settings []core.Pair, cache *infer.
 	}
 	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}
 	for _, p := range settings {
-		if slices.Contains([]string{"topic.keys", "record.keys", "record.value"}, p.Key) {
+		if keyset.CompactedContent.Has(p.Key) {
 			_ = measure.Input.Set(p.Key, p.Value) // readSettings has checked it
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -29,12 +30,6 @@ type whatIfs struct {
 	tried tried // their effect, after the forecast
 }
 
-// ownKeys are Partsize's own keys that a scan accepts. The last ones are for the metadata check.
-var ownKeys = []string{
-	"horizon", "disk", "kafka.version", "topic.produce", "produce", "topic.keys", "record.keys", "record.value",
-	"restart.all", "remote.price", "remote.outage.tolerated", "clock.skew",
-}
-
 // Accepts reports whether a setting can change the result of a scan.
 func Accepts(key string) bool {
 	row, _, ok := core.SettingOf(key)
@@ -42,7 +37,7 @@ func Accepts(key string) bool {
 		return true
 	}
 	isKafkaConfig := !row.Own && row.Group != core.Records
-	return ok && (isKafkaConfig || slices.Contains(ownKeys, key))
+	return ok && (isKafkaConfig || keyset.OwnOfScan.Has(key))
 }
 
 // isUnused reports whether a setting of the scenario has no effect on a scan.
@@ -61,12 +56,9 @@ func Unused(settings []core.Pair) (keys []string) {
 	return keys
 }
 
-// raisingUsage are the keys outside the traffic's group that can raise the usage.
-var raisingUsage = []string{"overhead", "steps", "timestamp.shift", "replication.factor"}
-
 func mayRaiseUsage(key string) bool {
 	row, _, _ := core.SettingOf(key)
-	return row.Group == core.Traffic || slices.Contains(raisingUsage, key)
+	return row.Group == core.Traffic || keyset.RaisesUsage.Has(key)
 }
 
 // UnusedTraffic returns a gap for the settings that a scan ignores although its forecast may be too low without them, such as a growth.

@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -93,7 +94,7 @@ func (m *Metadata) Draft() brief.Draft {
 		own.Status = brief.Fails
 	}
 	if !m.HasThroughput { // no figure of the first screen rests on the example throughput
-		own.Covers = []string{"produce", "partitions", "replication.factor"}
+		own.Covers = keyset.OfOnePartition
 	}
 	if m.asksForMinimum() {
 		own.Headline = brief.Finding{Fact: brief.MetadataNeeds(f.Least.Time), Also: []brief.Part{brief.DefaultIsSafe{}}}
