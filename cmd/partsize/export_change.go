@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/inventory"
@@ -86,11 +87,11 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 		}
 	}
 	if e.Read.Replication != nil {
-		_ = before.Set("replication.factor", strconv.FormatInt(e.Read.Replication.N, 10))
+		before.Put(conf.ReplicationFactor, e.Read.Replication.N)
 	}
 	_, hasPartitions := e.After.Given("partitions")
 	if _, declared := d.Values[declaration.Partitions]; hasPartitions && e.Read.Partitions == nil && !declared && d.Tool == declaration.Strimzi {
-		_ = before.Set("partitions", "1") // any count is safe, because the operator rejects a decrease
+		before.Put(conf.Partitions, 1) // any count is safe, because the operator rejects a decrease
 	}
 	change := e.Diff(before)
 	ofTopic, ofMetadata := *change, *change

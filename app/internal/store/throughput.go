@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
@@ -74,8 +75,7 @@ func throughputOf(in core.Input, key string) string {
 	if key == PerTopic {
 		return link.TopicThroughput(in)
 	}
-	rate, _ := units.ParseRate(in.Get(PerPartition)) // derived from a valid value
-	return rate.ShortText()
+	return in.Value(conf.Produce).ShortText()
 }
 
 // convertedSize returns the value of a size setting in the other scope. An invalid one stays as it was typed.

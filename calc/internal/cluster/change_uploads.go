@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -32,8 +33,7 @@ func (d *Description) uploadAssumption() (a core.Assumption, ok bool) {
 			continue
 		}
 		in := d.TopicInput(t)
-		rate, _ := units.ParseRate(in.Get(key)) // the simulation reports invalid values
-		quota, _ := units.ParseBytes(in.Get(upload.QuotaKey))
+		rate, quota := in.Value(conf.RemoteUploadRate), in.Value(conf.RemoteLogManagerCopyMaxBytesPerSecond)
 		limit := upload.LimitOf(sim.RemoteConfig{Upload: rate, CopyQuota: quota}, t.stored[0].Segment)
 		share := int64(t.stored[0].QuotaShare)
 		switch isByRate := share == 0 || share > rate.PerSecond() || limit == upload.ByCopiers; {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -28,11 +29,7 @@ func BrokersOf(d *Description) usage.Cluster {
 	return c
 }
 
-func defaultVersion() units.Version {
-	row, _, _ := core.SettingOf("kafka.version")
-	version, _ := units.ParseVersion(row.Default) // the table's defaults are valid
-	return version
-}
+func defaultVersion() units.Version { return core.Defaults().Value(conf.KafkaVersion) }
 
 // Pin makes a description select the placement of one seed.
 func Pin(d *Description, seed int64) { d.Seed, d.pinned = seed, true }

@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -145,11 +145,4 @@ func (s *simulated) profile() usage.Profile {
 }
 
 // GrowthOf returns produce.growth of a validated input.
-func GrowthOf(in core.Input) usage.Growth {
-	text, given := in.Given("produce.growth")
-	if !given {
-		return 0
-	}
-	f, _ := figure.Parse(text, figure.Context{Want: figure.Growth})
-	return usage.Growth(f.Value)
-}
+func GrowthOf(in core.Input) usage.Growth { return usage.Growth(in.Value(conf.ProduceGrowth)) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -91,7 +92,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
 		c.Hypothetical = !isTiered(main.Input)
 		c.LacksTopics = c.Hypothetical && !names.HasKey(l.settings, "retention.ms")
-		_ = main.Input.Set("remote.storage.enable", "true") // a valid value
+		main.Input.Put(conf.RemoteStorageEnable, true)
 		c.Topics = slices.Insert(others, 0, main)
 	}
 }

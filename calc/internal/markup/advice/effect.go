@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -123,11 +123,14 @@ func deletion(c effect.Change, e effect.Effect) string {
 	return fmt.Sprintf("With a lower %s, Kafka deletes records sooner, once %s.", keys, expiry(e.Policy))
 }
 
-//text:no
-func addedPolicies(c effect.Change) []string {
-	return slices.DeleteFunc([]string{"compact", "delete"}, func(policy string) bool {
-		return cleanup.Has(c.Before, policy) || c.After != effect.Unknown && !cleanup.Has(c.After, policy)
-	})
+func addedPolicies(c effect.Change) (added []string) {
+	before, after := conf.PolicyIn(c.Before), conf.PolicyIn(c.After)
+	for _, policy := range [...]conf.Policy{conf.Compact, conf.Delete} {
+		if before&policy == 0 && (c.After == effect.Unknown || after&policy != 0) {
+			added = append(added, policy.String())
+		}
+	}
+	return added
 }
 
 // LossClause says in a few words which records the worst part of a change deletes, such as "retention.ms 7 d → 3 d". It

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -36,7 +36,7 @@ func configOf(s *snapshot.Snapshot, t *snapshot.Topic) config {
 	c := config{
 		repartition:   IsRepartition(t.Name),
 		policyKnown:   t.KnowsConfig("cleanup.policy"),
-		compacted:     cleanup.Has(values["cleanup.policy"], "compact"),
+		compacted:     conf.PolicyIn(values["cleanup.policy"]).Compacts(),
 		retention:     units.Millis(number("retention.ms", 0)),
 		sizeLimit:     units.Bytes(number("retention.bytes", -1)),
 		segmentBytes:  units.Bytes(max(number("segment.bytes", int64(units.GiB)), 0)),

@@ -2,9 +2,8 @@ package outcome
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
@@ -91,9 +90,8 @@ func (o *Outcome) Cleaner() (k core.Compaction, stats sim.CleanerStats, ok bool)
 
 // CleanerKey returns the setting that has disabled the log cleaner.
 func (o *Outcome) CleanerKey() string {
-	const threads = "log.cleaner.threads"
-	if n, err := strconv.Atoi(strings.TrimSpace(o.Simulated.Scenario.Input().Get(threads))); err == nil && n == 0 {
-		return threads
+	if o.Simulated.Scenario.Input().Value(conf.LogCleanerThreads) == 0 {
+		return conf.LogCleanerThreads.String()
 	}
-	return "log.cleaner.enable"
+	return conf.LogCleanerEnable.String()
 }
