@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
@@ -136,8 +137,8 @@ func (b *builder) describeTopics() {
 // totalRate adds the throughputs of some topics. known is false unless each has one in bytes for the whole topic.
 func totalRate(topics []core.Input) (total measured.PerDay, known bool) {
 	for _, in := range topics {
-		rate, err := units.ParseRate(in.Get("topic.produce"))
-		if err != nil || rate.Records() {
+		rate, ok := in.Lookup(conf.TopicProduce)
+		if !ok || rate.Records() {
 			return 0, false
 		}
 		total = intmath.Add(total, measured.Over(units.Bytes(rate.Amount()), rate.Per()))

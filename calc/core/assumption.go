@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -87,8 +88,8 @@ func (s Scenario) Assumed() []Assumption {
 	}
 	assume("partitions", "No partition count was specified.")
 	assume("replication.factor", "No replication factor was specified.")
-	// With "producer" or "uncompressed", the broker applies no codec of its own.
-	topicCompresses := !slices.Contains([]string{"producer", "uncompressed"}, strings.ToLower(in.Get("compression.type")))
+	codec := in.Value(conf.CompressionType)
+	topicCompresses := codec != conf.ProducerCodec && codec != conf.Uncompressed
 	if s.work.records && topicCompresses { // a throughput in bytes is already compressed
 		assume("compression.ratio", "The topic compresses records, and no ratio was specified. Set the ratio on disk.")
 	}

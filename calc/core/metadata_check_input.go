@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -193,7 +193,7 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 			fmt.Fprintf(&same, "%q=%q\n", key, value)
 		}
 	}
-	_ = in.Set("horizon", c.horizon.Text()) // all topics are simulated for the same time
+	in.Put(conf.Horizon, c.horizon) // all topics are simulated for the same time
 	s, err := NewScenario(in)
 	if err != nil {
 		return t, err
@@ -227,7 +227,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 		}
 	}
 	// The plugin creates the topic with these two overrides.
-	_ = in.Set("cleanup.policy", "delete")
+	in.Put(conf.CleanupPolicy, conf.Delete)
 	_ = in.Set("retention.ms", strconv.FormatInt(r.number(metadataRetention), 10))
 	itself := map[string]bool{} // the keys that own sets
 	for _, p := range own {
@@ -404,7 +404,7 @@ func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
 			"Set retention.bytes=-1 on " + MetadataTopicName + "."})
 	}
 	for _, p := range own { // the simulated config always has cleanup.policy=delete, so only the overrides show compact
-		if p.Key == "cleanup.policy" && cleanup.Has(p.Value, "compact") {
+		if p.Key == "cleanup.policy" && conf.PolicyIn(p.Value).Compacts() {
 			traps = append(traps, Trap{TrapCompacted, "", p.Key, p.Value,
 				"Metadata events have no keys. A compacted topic rejects them, so every upload fails.", "Set cleanup.policy=delete on " + MetadataTopicName + "."})
 		}

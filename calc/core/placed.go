@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -123,7 +124,7 @@ func (s *Scenario) isForecast() bool {
 // continued returns a profile for each partition of a running topic, and sets their indexes.
 func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (profiles []usage.Profile) {
 	c := usage.Conditions{Axis: axis, Log: s.log, Broker: s.Broker()}
-	if rate, err := units.ParseRate(s.input.Get("topic.produce")); err == nil {
+	if rate, ok := s.input.Lookup(conf.TopicProduce); ok {
 		c.Rate = measured.Over(units.Bytes(rate.Amount()), rate.Per())
 	} else {
 		c.Rate = measured.Over(units.Bytes(intmath.MulDiv(int64(s.MeanRate()), s.partitions, 1)), units.Second) // topic.produce is not set

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/sim"
@@ -358,10 +359,16 @@ func (r *resolver) flag(key string) bool {
 	return b
 }
 
-func (r *resolver) word(key string) string {
-	s, text := r.usable(key)
+// wordValue is the type of a setting whose value is one of its words.
+type wordValue interface {
+	conf.Value
+	~string
+}
+
+func (r *resolver) word[T wordValue](k conf.Key[T]) T {
+	s, text := r.usable(k.String())
 	w, _ := settings[s.row].word(text)
-	return w
+	return T(w)
 }
 
 func (r *resolver) rate(key string) units.Rate {

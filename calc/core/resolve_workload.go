@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -20,7 +21,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 		rate: r.averageRate(s), growth: r.number("produce.growth"),
 		burst: r.rate("burst.rate"), every: units.Millis(r.number("burst.every")), lasts: units.Millis(r.number("burst.for")),
 		first: units.Millis(r.number("burst.start")), perCall: 1, idempotent: r.flag("enable.idempotence"),
-		follower: r.word("role") == "follower",
+		follower: r.word(conf.Role) == conf.Follower,
 	}
 	// usable replaces an invalid text, which has its error already, by the default. So these parsers cannot fail.
 	_, text := r.usable("produce.daily")
@@ -41,7 +42,7 @@ func (r *resolver) workload(s *Scenario) *workload {
 		shape: sim.RecordShape{Key: units.Bytes(r.number("record.key")), Value: units.Bytes(r.number("record.value")), Headers: headers},
 		ratio: ratio, fixed: r.number("batch.records"), batchSize: units.Bytes(r.number("batch.size")),
 		linger: units.Millis(r.number("linger.ms")), producers: r.number("producers"),
-		tombstones: r.number("record.tombstones"), poisson: r.word("producer.arrivals") == "poisson", transaction: units.Millis(r.number("transaction.interval.ms")),
+		tombstones: r.number("record.tombstones"), poisson: r.word(conf.ProducerArrivals) == conf.PoissonArrivals, transaction: units.Millis(r.number("transaction.interval.ms")),
 	}
 	_, text = r.usable("skew")
 	skew, _ := parseSkew(text)
@@ -104,13 +105,13 @@ func (w *workload) kind() units.Rate {
 // timestamp resolves how the producers set the timestamps of their records.
 func (r *resolver) timestamp(s *Scenario) sim.Timestamp {
 	shift := units.Millis(r.number("timestamp.shift"))
-	switch r.word("timestamps") {
-	case "none":
+	switch r.word(conf.Timestamps) {
+	case conf.NoTimestamps:
 		if shift != 0 {
 			r.addTo("timestamp.shift", bad("", "cannot be combined with timestamps=none").WithHint("remove one of them"))
 		}
 		return sim.Timestamp{Kind: sim.AbsentTimestamp}
-	case "fixed":
+	case conf.FixedTimestamps:
 		return sim.Timestamp{Kind: sim.FixedTimestamp, From: shift}
 	}
 	return sim.Timestamp{Kind: sim.AppendTimestamp, Shift: shift}

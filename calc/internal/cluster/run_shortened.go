@@ -2,11 +2,10 @@ package cluster
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -52,8 +51,8 @@ func Shortened(d *Description) *Description {
 // throughput that does not repeat, and compacted ones with a pattern or with retention.
 func Varies(d *Description) bool {
 	return len(d.Changes) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool {
-		policy := strings.ToLower(valueOf(d.settingsOf(&t), "cleanup.policy"))
-		if cleanup.Has(policy, "compact") && (cleanup.Has(policy, "delete") || HasSetting(d, &t, CurveKeys...)) {
+		policy := conf.PolicyIn(valueOf(d.settingsOf(&t), "cleanup.policy"))
+		if policy.Compacts() && (policy.Deletes() || HasSetting(d, &t, CurveKeys...)) {
 			return true
 		}
 		return t.Present != nil || HasSetting(d, &t, varyingKeys...)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
@@ -150,5 +150,5 @@ func (c *MetadataCheck) limitsMetadata() bool {
 		size, _ = in.Given("log.retention.bytes")
 	}
 	policy, _ := c.ownOf("cleanup.policy")
-	return retention != "-1" || size != "" && size != "-1" || cleanup.Has(policy, "compact")
+	return retention != "-1" || size != "" && size != "-1" || conf.PolicyIn(policy).Compacts()
 }

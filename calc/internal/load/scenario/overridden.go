@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -58,7 +58,7 @@ func overriddenByAll(settings []core.Pair, topics []string) (left []core.Pair) {
 
 // deletes reports whether retention applies under a cleanup policy, which may be "" for the default.
 func deletes(policy string) bool {
-	return policy == "" || cleanup.Has(policy, "delete")
+	return policy == "" || conf.PolicyIn(policy).Deletes()
 }
 
 // replaces reports whether a topic's own setting takes the place of a shared one for the same figure.

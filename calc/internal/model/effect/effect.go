@@ -10,8 +10,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -133,9 +133,9 @@ func Of(before, after Config) (e Effect) {
 	if ms, known := limitOf(result.value("retention.ms")); known && ms.whole != noLimit {
 		e.Retention = units.Millis(ms.whole)
 	}
-	if !result.mayHave("compact") {
+	if !result.possiblePolicy().Compacts() {
 		e.Policy = OnlyDelete
-	} else if !result.mayHave("delete") {
+	} else if !result.possiblePolicy().Deletes() {
 		e.Policy = OnlyCompact
 	}
 	for key, to := range after {
@@ -183,7 +183,7 @@ func (t Trigger) by(from, to string) bool {
 	case IfAdded:
 		return to == Unknown || slices.ContainsFunc(words(to), func(word string) bool { return !slices.Contains(words(from), word) })
 	case IfCompacted:
-		return (to == Unknown || cleanup.Has(to, "compact")) && !cleanup.Has(from, "compact")
+		return (to == Unknown || conf.PolicyIn(to).Compacts()) && !conf.PolicyIn(from).Compacts()
 	case IfTrue:
 		return to != "false" && from != "true"
 	case IfFalse:

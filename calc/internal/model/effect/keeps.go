@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
@@ -23,10 +23,11 @@ func CompareKept(key, a, b string) int {
 			l, _ := limitOf(value)
 			return l.whole
 		}
-		if cleanup.Has(value, "delete") {
+		policy := conf.PolicyIn(value)
+		if policy.Deletes() {
 			rank -= 2
 		}
-		if cleanup.Has(value, "compact") {
+		if policy.Compacts() {
 			rank--
 		}
 		return rank

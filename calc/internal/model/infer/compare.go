@@ -1,6 +1,7 @@
 package infer
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -108,7 +109,7 @@ func (m *model) compacted(rate measured.PerDay) band {
 	if !in.IsSet("record.keys") && !in.IsSet("record.keys.distribution") {
 		return band{}
 	}
-	set(&in, "produce", rate.Rate().Text())
+	in.Put(conf.Produce, rate.Rate())
 	s, settled, ok := steady(in)
 	if !ok || s.EventBound() > mostEvents {
 		return band{}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sim"
 )
@@ -29,14 +30,14 @@ func TestWideBucketsHaveTheExtremesOfNarrowOnes(t *testing.T) {
 		var in core.Input
 		for _, c := range choices {
 			if value := rapid.SampledFrom(c.values).Draw(t, c.key); value != "" {
-				set(&in, c.key, value)
+				require.NoError(t, in.Set(c.key, value))
 			}
 		}
 		m := new(Cache).modelOf(in)
 		require.NotNil(t, m)
 		in = m.curve.input
 		rate := rateAt(rapid.IntRange(0, 36*pointsPerDoubling).Draw(t, "point"))
-		set(&in, "produce", rate.Rate().Text())
+		in.Put(conf.Produce, rate.Rate())
 		if s, settled, ok := steady(in); ok {
 			compared++
 			require.Equal(t, envelopeFrom(sim.Survey(s.Plan(), nil), settled), envelopeFrom(surveyFrom(s, settled, nil), settled))

@@ -1,6 +1,7 @@
 package infer
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -13,13 +14,13 @@ func At(in core.Input, rate measured.PerDay) (s core.Scenario, ok bool) {
 	for _, key := range keyset.MeasuredOrProduced {
 		in.Reset(key)
 	}
-	set(&in, "topic.produce", rate.Rate().Text())
+	in.Put(conf.TopicProduce, rate.Rate())
 	if !in.IsSet("horizon") && !in.IsSet("skew") && !in.IsSet("steps") && !in.IsSet("produce.growth") {
 		short := in
-		set(&short, "horizon", "1s")
+		short.Put(conf.Horizon, units.Second)
 		if s, err := core.NewScenario(short); err == nil {
 			if settled, _ := s.SteadyHorizon(); settled < 10*units.Day && ShortHorizon(s, settled) < 7*units.Day {
-				set(&in, "horizon", ShortHorizon(s, settled).Text())
+				in.Put(conf.Horizon, ShortHorizon(s, settled))
 			}
 		}
 	}

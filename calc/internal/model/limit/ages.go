@@ -56,7 +56,7 @@ func AgesOf(s core.Scenario, c sim.LogConfig) (Ages, bool) {
 }
 
 // rollsExpiredTieredSegments is the first version that rolls the active segment of a tiered log once it has expired.
-var rollsExpiredTieredSegments, _ = units.ParseVersion("3.7.0")
+const rollsExpiredTieredSegments = units.V3_7
 
 // CheckInterval returns the time between two runs of retention. The log cleaner applies it on a compacted topic.
 func CheckInterval(s core.Scenario, c sim.LogConfig) units.Millis {
