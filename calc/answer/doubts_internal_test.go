@@ -39,7 +39,7 @@ func TestGuardsEveryQuestionGetsEveryDoubtThatItDoesNotOmitByName(t *testing.T) 
 		s *Scenario
 	}{
 		{Cluster{}, plan}, {Partition{}, plan}, {Size{}, load(topic...)}, {Compare{With: load(append(topic, "disk=2TB")...)}, plan},
-		{Service{ID: "amazon-msk"}, plan}, {Service{ID: "all"}, plan}, {Metadata{}, load("remote.storage.enable=true", "retention=1d")}, {Scan{}, listing},
+		{Service{ID: "amazon-msk"}, plan}, {allServices{Service{ID: "all"}}, plan}, {Metadata{}, load("remote.storage.enable=true", "retention=1d")}, {Scan{}, listing},
 		{Diff{Before: table("1d"), After: table("2d")}, load("brokers=3", "disk=1TB")},
 	} {
 		applied = nil

@@ -244,14 +244,14 @@ func (a *Answer) startsEmpty() bool {
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
 func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
-	q := Cluster{Seeds: seeds, AnswerOnly: true}
 	if today != nil && s.in.Input.Document == nil && s.link == nil {
 		before := &Scenario{in: today, progress: s.progress}
-		if a, err := compareClusters(ctx, before.forSelected().asToday(), s.asToday(), q); err == nil {
+		c := change{ctx: ctx, before: before.forSelected().asToday(), after: s.asToday()}
+		if a, err := c.verdict(seeds); err == nil {
 			return a, nil
 		}
 	}
-	return Ask(ctx, s, q)
+	return Ask(ctx, s, Cluster{Seeds: seeds, AnswerOnly: true})
 }
 
 // fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation

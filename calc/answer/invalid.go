@@ -109,3 +109,8 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 	}
 	return e
 }
+
+// refuse returns the problems of a cluster's input as the error of a question.
+func (j *job) refuse(err error, warnings ...string) error {
+	return j.invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
+}

@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // needsToday reports whether a question replaces the disks or the settings with which disk.growth was observed. It is then a change of them.
@@ -45,4 +47,49 @@ func (c change) shortest(q Size, a *Answer, solved []core.Pair) []core.Pair {
 		return solved
 	}
 	return []core.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}
+}
+
+// solve searches from today's data, and then compares the solution with today.
+func (c change) solve(q Size) (*Answer, error) {
+	if q.For == solver.Retention || q.For == solver.SizeLimit {
+		c.after = &Scenario{c.after.in.Limiting(q.Topic), c.after.link, c.after.progress}
+	}
+	before, after := compared(c.ctx, c.before, c.after, false)
+	if today, err := before.in.Cluster(); err != nil {
+		return nil, (&job{c.ctx, before}).refuse(err, today.Warnings...)
+	}
+	a, err := q.asGiven(&job{c.ctx, after})
+	if err != nil {
+		return nil, err
+	}
+	p := a.plan()
+	if p == nil || p.Solved == nil {
+		c.addDeadline(a, q)
+		return a, c.ctx.Err()
+	}
+	solution := c
+	solution.after = c.after.With(nil, c.shortest(q, a, p.Solved)...)
+	checked, err := solution.compare(Cluster{Seeds: q.Seeds, AnswerOnly: true})
+	if err != nil {
+		return nil, err
+	}
+	solved := checked.a
+	// The search places all replicas anew, but the comparison moves today's, which can leave a disk fuller.
+	const mostRepeats = 4
+	if q.For == solver.Brokers && solved.disks.ExceedsLimit() && c.repeats < mostRepeats {
+		c.repeats++
+		c.after = c.after.edited(func(in *scenario.Input) { in.LeastBrokers = len(solved.disks.Disks.Cluster.Brokers) + 1 })
+		return c.solve(q)
+	}
+	a.drawOver(c.course(solved.disks, q.Seeds))
+	a.solved = solved.disks
+	a.amend(func(d *brief.Draft) {
+		solved.disks.AddToSolution(d)
+		solved.addUnemptied(d)
+		c.addOtherReading(d, solved, q.Seeds)
+		d.Appendix.Without = solved.disks.WithoutChange()
+		addDisksToAppendix(d, func() *Answer { return solved })
+		editOrigin(d, func(o *origin) { o.change = &solution })
+	})
+	return a, nil
 }

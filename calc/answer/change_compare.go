@@ -13,14 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// CompareClusters is [Compare] for all topics. The answer is that of [Cluster] for the changed scenario, and its brief has the
-// difference from the baseline. If a topic is selected, settings without a name are its own. The errors are those of [Ask].
-func CompareClusters(ctx context.Context, baseline, changed *Scenario) (*Answer, error) {
-	if err := baseline.in.NeedsToday(); err != nil {
-		return nil, (&job{ctx, baseline}).refuse(err)
-	}
-	return sidesOf(baseline, changed).ofAllTopics(ctx).fit(Cluster{})
-}
+// This file is the pass compare, for all topics.
 
 // compare checks the changed cluster, and sets today's disks beside it.
 func (c change) compare(q Cluster) (*doubted, error) {
@@ -88,16 +81,6 @@ func (s *Scenario) asLongAs(ctx context.Context, before *Answer, changed *fit.Cl
 	}
 	again.disks.Disks.Scenario = s.in // the horizon is no setting of the user
 	return again
-}
-
-// compareClusters is [change.fit] without the other reading and the course.
-func compareClusters(ctx context.Context, baseline, changed *Scenario, q Cluster) (*Answer, error) {
-	c, err := change{ctx: ctx, before: baseline, after: changed}.compare(q)
-	if err != nil {
-		return nil, err
-	}
-	q.advise(c.a)
-	return c.ranked(q.rank), nil
 }
 
 // withRestoreTime finds the time of restore=auto for the new side of a comparison, and returns the result of that search, or nil. It refuses

@@ -1,0 +1,109 @@
+package answer
+
+import (
+	"context"
+	"sync"
+
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file answers a [Cluster] for a change of a running cluster. Every figure is that of a comparison.
+
+// plannedChange returns both sides. ok is false unless the scenario is such a plan.
+func (j *job) plannedChange() (c change, ok bool) {
+	before, after := j.scenario.in.PlannedChange()
+	if before == nil || !after.HasBrokerDisks() && j.scenario.in.ChangesNothing() {
+		return c, false
+	}
+	c = change{ctx: j.ctx, before: &Scenario{in: before, progress: j.scenario.progress}, after: &Scenario{in: after, progress: j.scenario.progress}}
+	c.isPlanOfFiles = after.Input.Document.Baseline == nil
+	return c, true
+}
+
+// change is the two sides of a plan.
+type change struct {
+	ctx           context.Context
+	before, after *Scenario
+	repeats       int  // of a search whose solution did not hold
+	isPlanOfFiles bool // a saved plan has both sides, and its files show today's
+}
+
+// fit answers the comparison of both sides.
+func (c change) fit(q Cluster) (*Answer, error) {
+	checked, err := c.compare(q)
+	if err != nil {
+		return nil, err
+	}
+	return c.complete(q, checked), nil
+}
+
+// complete gives a comparison its other reading, its course, its fixes and its first screen.
+func (c change) complete(q Cluster, checked *doubted) *Answer {
+	a := checked.a
+	a.amend(func(d *brief.Draft) {
+		c.addOtherReading(d, a, q.Seeds)
+		editOrigin(d, func(o *origin) { o.change = &change{ctx: c.ctx, before: c.before, after: c.after} })
+	})
+	a.drawOver(c.course(a.disks, q.Seeds))
+	q.advise(a)
+	return checked.ranked(q.rank)
+}
+
+// verdict answers the comparison for a caller that shows none of it. It has no other reading, no course and no fixes.
+func (c change) verdict(seeds int) (*Answer, error) {
+	q := Cluster{Seeds: seeds, AnswerOnly: true}
+	checked, err := c.compare(q)
+	if err != nil {
+		return nil, err
+	}
+	return checked.ranked(q.rank), nil
+}
+
+// disks returns only the disks of the comparison.
+func (c change) disks(q Cluster) (*fit.Cluster, error) {
+	checked, err := c.compare(q)
+	if err != nil {
+		return nil, err
+	}
+	return checked.a.disks, nil
+}
+
+// course returns a function that follows both sides over time.
+func (c change) course(changed *fit.Cluster, seeds int) func() *usage.Course {
+	return func() *usage.Course {
+		return changed.Course(func(size units.Bytes) *fit.Curve { return c.withoutChange(changed, size, seeds) })
+	}
+}
+
+// withoutChange follows the baseline of a comparison from the same data of today, on a disk of some size. It returns nil if the question is canceled.
+func (c change) withoutChange(changed *fit.Cluster, size units.Bytes, seeds int) *fit.Curve {
+	if !cluster.MovesReplicas(changed.Baseline.Description()) {
+		seeds = -1 // the curve is that of the transition, which draws its own placements
+	}
+	return scenario.Remember(changed.Disks.Scenario.IdentityOfUnchanged().With("curve", size, seeds), func() (*fit.Curve, bool) {
+		same := &job{c.ctx, &Scenario{in: changed.Disks.Scenario.Unchanged(), progress: c.after.progress}}
+		unchanged, err := Cluster{Seeds: seeds}.withoutDetails().judge(same)
+		if err != nil {
+			return nil, false
+		}
+		return unchanged.disks.CurveOn(size), same.alive()
+	})
+}
+
+// drawOver adds the course of a change to the answer's plan.
+func (a *Answer) drawOver(course func() *usage.Course) {
+	plan := a.plan
+	a.plan = sync.OnceValue(func() *solver.Plan {
+		p := plan()
+		if p != nil {
+			p.Course = course()
+		}
+		return p
+	})
+}
