@@ -121,13 +121,16 @@ func runCommands(r release, tree string) (results, error) {
 	return all, group.Wait()
 }
 
+// fixedDay makes every command run on 2027-02-01, so that the answers to dates stay the same.
+const fixedDay = "SOURCE_DATE_EPOCH=1801440000"
+
 var argument = regexp.MustCompile(`'[^']*'|\S+`)
 
 // runCommand runs one line: arguments, optionally in single quotes, and an optional "< FILE".
 func runCommand(program, dir, line string) (map[string]any, error) {
 	line, stdin, redirected := strings.Cut(line, " < ")
 	cmd := exec.Command(program)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "PARTSIZE_SITE=")
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "PARTSIZE_SITE=", fixedDay)
 	for _, arg := range argument.FindAllString(line, -1) {
 		cmd.Args = append(cmd.Args, strings.Trim(arg, "'"))
 	}

@@ -36,7 +36,7 @@ const workingTree = "../.."
 type release string
 
 // releases lists the newest first.
-var releases = []release{"ff3e5fe4", "cbc21efc", "65270074", "b9f9ff48", "e708c724", "7922c68e", "c8a3ffa3", "e978de68", "45bc2532", "9bf1aa78", "dc30b351", "4be2e093", "d72e71ab", "83e2aa88", "24bef025", "6a74ada0", "4eae462a", "b9807c62", "89e558e9", "d2fd5884", "491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
+var releases = []release{"43c17cfa", "ff3e5fe4", "cbc21efc", "65270074", "b9f9ff48", "e708c724", "7922c68e", "c8a3ffa3", "e978de68", "45bc2532", "9bf1aa78", "dc30b351", "4be2e093", "d72e71ab", "83e2aa88", "24bef025", "6a74ada0", "4eae462a", "b9807c62", "89e558e9", "d2fd5884", "491a3531", "7f5b4f4", "97c4b6d", "df807f2", "66695dc", "f1cc9d7"}
 
 // path returns the location of a file of the release's recording.
 func (r release) path(name string) string { return filepath.Join("testdata", string(r), name) }
