@@ -9,22 +9,36 @@ import (
 
 // SettingUp rounds a size up to few digits, and returns it as the value of a setting, such as "8.14TB" or "7579GiB".
 func (u Units) SettingUp(b units.Bytes) string {
-	if u == Decimal {
-		return decimalSetting(u.Up(b))
-	}
-	unit := binaryUnit(b)
-	return (intmath.Add(b, unit-1) / unit * unit).Text()
+	return u.setting(u.UpAsSetting(b))
 }
 
 // SettingDown is [Units.SettingUp], but it rounds down.
 func (u Units) SettingDown(b units.Bytes) string {
-	if u == Decimal {
-		return decimalSetting(u.Down(b))
-	}
-	return (b - b%binaryUnit(b)).Text()
+	return u.setting(u.DownAsSetting(b))
 }
 
-func decimalSetting(b units.Bytes) string {
+// UpAsSetting returns the size that [Units.SettingUp] writes.
+func (u Units) UpAsSetting(b units.Bytes) units.Bytes {
+	if u == Decimal {
+		return u.Down(u.Up(b)) // Up stops at the largest size, which has more than three digits
+	}
+	unit := binaryUnit(b)
+	return intmath.Add(b, unit-1) / unit * unit
+}
+
+// DownAsSetting returns the size that [Units.SettingDown] writes.
+func (u Units) DownAsSetting(b units.Bytes) units.Bytes {
+	if u == Decimal {
+		return u.Down(b)
+	}
+	return b - b%binaryUnit(b)
+}
+
+// setting writes a rounded size.
+func (u Units) setting(b units.Bytes) string {
+	if u != Decimal {
+		return b.Text()
+	}
 	number, unit, _ := strings.Cut(b.Decimal(), " ")
 	if strings.Contains(number, ".") {
 		number = strings.TrimSuffix(strings.TrimRight(number, "0"), ".")
