@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -301,7 +302,7 @@ func (a *Account) shrink(r *Request, highest int64) []Fix {
 		for _, t := range shrunk {
 			c := *t
 			c.memo = nil // the cache of parsed settings has the old retention.bytes
-			_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
+			c.Config.Put(conf.RetentionBytes, units.Bytes(n))
 			sum = intmath.Add(sum, a.rule.Reservation.of(r, &c).Total)
 		}
 		return sum <= a.Limit

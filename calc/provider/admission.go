@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -47,7 +48,7 @@ func (a *Account) AddPartitions(topic string, n int64) (Admission, error) {
 	t := after.Topics[i]
 	least := t.partitions() + 1 // a fix must still add a partition
 	t.Partitions = intmath.Add(t.partitions(), n)
-	_ = t.Config.Set("partitions", strconv.FormatInt(t.Partitions, 10))
+	t.Config.Put(conf.Partitions, t.Partitions)
 	after.Topics[i] = t
 	return a.admit(after, t, operation{each: a.Topics[i].Each, least: least, what: fmt.Sprintf("Adding %s to %s", textfmt.Count(n, "partition", "partitions"), named(topic))}), nil
 }
@@ -163,7 +164,7 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 		}
 		n, ok := largest(0, now, func(n int64) bool {
 			c := *t
-			_ = c.Config.Set("retention.bytes", strconv.FormatInt(n, 10))
+			c.Config.Put(conf.RetentionBytes, units.Bytes(n))
 			return int64(a.rule.Reservation.each(r, &c)) <= room
 		})
 		if ok && n >= leastRetentionBytes { // the service rejects a value below its minimum

@@ -3,6 +3,7 @@ package provider
 import (
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -62,10 +63,12 @@ func (t *Topic) setRedpanda(key, value string) (handled bool, err error) {
 			return true, nil
 		case "tiered", "cloud":
 			t.storageMode = true
-			return true, t.Config.Set("remote.storage.enable", "true")
+			t.Config.Put(conf.RemoteStorageEnable, true)
+			return true, nil
 		case "local":
 			t.storageMode = true
-			return true, t.Config.Set("remote.storage.enable", "false")
+			t.Config.Put(conf.RemoteStorageEnable, false)
+			return true, nil
 		}
 		return true, &units.FieldError{Key: key, Value: value, Problem: "is not a storage mode", Hint: "use tiered, cloud, local or unset"}
 	}
@@ -74,14 +77,20 @@ func (t *Topic) setRedpanda(key, value string) (handled bool, err error) {
 
 // applyLocalTarget turns the settings of a tiered topic into the closest that Kafka accepts. See [Service.LocalTarget].
 func (r *Request) applyLocalTarget(t *Topic, in *core.Input) {
-	for _, key := range [...]string{"retention.ms", "retention.bytes"} {
+	const sameAsTotal = -2 // Kafka rejects a local limit above the total
+	exceedsTotal := func(key string) bool {
 		total, _ := r.number(t, key)
-		if local, _ := r.number(t, "local."+key); more(local, total) {
-			_ = in.Set("local."+key, "-2") // Kafka rejects a local limit above the total, and -2 makes the two equal
-		}
+		local, _ := r.number(t, "local."+key)
+		return more(local, total)
+	}
+	if exceedsTotal("retention.ms") {
+		in.Put(conf.LocalRetentionMs, sameAsTotal)
+	}
+	if exceedsTotal("retention.bytes") {
+		in.Put(conf.LocalRetentionBytes, sameAsTotal)
 	}
 	// Kafka cannot tier a compacted topic, so the simulation keeps all of it on the disk.
 	if compact, _ := r.policy(t); compact {
-		_ = in.Set("remote.storage.enable", "false")
+		in.Put(conf.RemoteStorageEnable, false)
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -150,18 +150,18 @@ func (r *Request) input(t *Topic) core.Input {
 	for _, key := range []string{"retention.bytes", "retention.ms"} {
 		// The limits that follow from daily.volume and keep are not in t.Config, and replace a default that was set above. A limit that
 		// equals Kafka's default is set too, so that it counts as specified.
-		if text, given := r.setting(t, key); given && (text != in.Get(key) || !in.IsSet(key)) {
+		if text, given := r.setting(t, key); given {
 			_ = in.Set(key, text)
 		}
 	}
 	// The counts are fields of the topic, and 0 means not specified.
-	setCount := func(key string, n int64) {
-		if text := strconv.FormatInt(n, 10); n > 0 && in.Get(key) != text {
-			_ = in.Set(key, text)
+	setCount := func(key conf.Key[int64], n int64) {
+		if n > 0 && in.Value(key) != n {
+			in.Put(key, n)
 		}
 	}
-	setCount("partitions", t.Partitions)
-	setCount("replication.factor", t.Replicas)
+	setCount(conf.Partitions, t.Partitions)
+	setCount(conf.ReplicationFactor, t.Replicas)
 
 	// Where the service differs from Kafka, set the configs with which Kafka behaves most like it.
 	r.applyBounds(t, &in)
@@ -291,7 +291,8 @@ func (r *Request) policy(t *Topic) (compact, del bool) {
 		return t.memo.compact, t.memo.del
 	}
 	text, _ := r.setting(t, "cleanup.policy")
-	compact, del = cleanup.Has(text, "compact"), cleanup.Has(text, "delete")
+	policy := conf.PolicyIn(text)
+	compact, del = policy.Compacts(), policy.Deletes()
 	if t.memo != nil {
 		t.memo.hasPolicy = true
 		t.memo.compact, t.memo.del = compact, del

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -133,9 +134,9 @@ func resolve(in core.Input) *config {
 	for _, key := range keyset.MeasuredOrSeries {
 		in.Reset(key)
 	}
-	for _, p := range [...]core.Pair{{Key: "produce", Value: "0/s"}, {Key: "partitions", Value: "1"}, {Key: "replication.factor", Value: "1"}} {
-		_ = in.Set(p.Key, p.Value) // they are valid
-	}
+	in.Put(conf.Produce, units.Rate{})
+	in.Put(conf.Partitions, 1)
+	in.Put(conf.ReplicationFactor, 1)
 	s, err := core.NewScenario(in)
 	c.problems = core.Problems(err)
 	if err != nil {

@@ -2,9 +2,11 @@ package scan
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -81,10 +83,9 @@ func (m *model) readSettings() (problems []error) {
 			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
 		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
-		// An empty input only validates the value. Later code parses it again, and ignores the error.
-		err := new(core.Input).Set(key, p.Value)
+		var alone core.Input
+		err := alone.Set(key, p.Value)
 		_, _, known := core.SettingOf(key)
-		rate, _ := units.ParseRate(p.Value)
 		switch {
 		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]core.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
 			refuse("must be above 0 in a scan", "specify how fast each disk grows, such as 40GB/day, or remove it")
@@ -108,7 +109,7 @@ func (m *model) readSettings() (problems []error) {
 				e.Key = p.Key
 				problems = append(problems, e)
 			}
-		case strings.HasSuffix(key, "produce") && rate.Records(): // such as 1000/s; the forecast needs bytes
+		case strings.HasSuffix(key, "produce") && alone.Value(conf.Produce).Records(): // produce follows topic.produce; the forecast needs bytes
 			refuse("is in records", "specify bytes, such as 5MB/s")
 		case isNamed && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
@@ -119,10 +120,10 @@ func (m *model) readSettings() (problems []error) {
 		case isNamed:
 			m.own[topic] = append(m.own[topic], core.Pair{Key: key, Value: p.Value})
 		case key == "horizon":
-			m.horizon, _ = units.ParseMillis(p.Value)
+			m.horizon = alone.Value(conf.Horizon)
 		case key == "disk":
-			m.disk, _ = units.ParseBytes(p.Value)
-			if m.disk <= 0 {
+			m.disk = alone.Value(conf.Disk)
+			if m.disk == math.MaxInt64 { // unlimited
 				refuse("is not a size", "specify the disk size per broker, such as 2TiB")
 			} else if m.disk < units.MiB { // such as disk=500, which is in bytes
 				refuse("is too small for a disk", "add a unit, such as 2TiB")

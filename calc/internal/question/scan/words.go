@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -241,12 +241,12 @@ func span(low, high string) string {
 // RetentionText returns what limits a topic's local log, such as "7 d" or "compacted".
 func (r *Result) RetentionText(t *Topic) string {
 	var limits []string
-	policy := valueOf(t.Policy)
-	if cleanup.Has(policy, "compact") {
+	policy := conf.PolicyIn(valueOf(t.Policy))
+	if policy.Compacts() {
 		limits = append(limits, "compact") //text:yes
 	}
 	// An unknown policy counts as Kafka's default, which is delete.
-	if cleanup.Has(policy, "delete") || t.Policy == nil {
+	if policy.Deletes() || t.Policy == nil {
 		if ms := t.RetentionMs; ms == nil {
 			return unknown
 		} else if *ms >= 0 {

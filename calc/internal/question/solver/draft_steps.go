@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -131,7 +132,7 @@ func (s *solver) withoutDefaultTotal(solved map[string]int64) (config map[string
 	if in.IsSet("retention.ms") && !s.service.IsDefault(t, "retention.ms") {
 		return solved, false
 	}
-	if solved["retention.ms"] != int64(millisOf(in, "retention.ms")) {
+	if solved["retention.ms"] != int64(in.Value(conf.RetentionMs)) {
 		return solved, true
 	}
 	config = maps.Clone(solved)

@@ -129,7 +129,7 @@ func (s *solver) withNeededLimits(x int64) (*attempt, error) {
 	req, _ := s.service.Request(s.topics) // the scenario has validated the options
 	smallest, _ := boundsOf(req, "retention.bytes")
 	for i, size := range limits {
-		limits[i], _ = units.ParseBytes(s.units.SettingUp(max(size, smallest))) // SettingUp prints a valid size
+		limits[i] = s.units.UpAsSetting(max(size, smallest))
 	}
 	a.neededLimits = limits
 	a.topics = timed.withSizeLimits(func(i int) units.Bytes { return limits[i] })

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -18,7 +18,7 @@ import (
 func (s *solver) tiersUnknownPart() bool {
 	// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
 	isTiered := func(t cluster.Topic) bool {
-		return !cleanup.Has(s.topics.TopicInput(&t).Get("cleanup.policy"), "compact")
+		return !s.topics.TopicInput(&t).Value(conf.CleanupPolicy).Compacts()
 	}
 	return s.service.Offer != nil && s.service.Offer.AlwaysTiered && slices.ContainsFunc(s.topics.Topics, isTiered)
 }

@@ -104,7 +104,7 @@ func (s *solver) neededLimits() (counts, limits []core.Pair) {
 		t, size := &s.topics.Topics[i], sizes[i]
 		// A throughput per partition or a skew would not be divided evenly among more partitions.
 		if in := s.topics.TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
-			usable, _ := units.ParseBytes(s.units.SettingDown(most)) // the limit is rounded up as it is printed
+			usable := s.units.DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
 			counts = append(counts, core.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})

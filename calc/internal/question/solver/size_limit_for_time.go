@@ -58,8 +58,7 @@ func (s *solver) limitsThatKeepTime() (limits map[int]units.Bytes, horizon units
 				written := partition.MostBytes(retention)
 				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
 				written -= written / 10_000
-				size, _ := units.ParseBytes(s.units.SettingUp(max(written, 1))) // SettingUp prints a valid size
-				limits[i] = max(limits[i], size)
+				limits[i] = max(limits[i], s.units.UpAsSetting(max(written, 1)))
 			}
 			if log := cluster.LogOf(unlimited, &described); log.TieredCopy() && 0 <= log.RetentionBytes && log.RetentionBytes < limits[i] {
 				return nil, 0, scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
@@ -80,8 +79,7 @@ func (s *solver) sizeLimitsForTime() (*attempt, error) {
 	}
 	for i := range limits { // a partition also has the writes between two retention checks, and may have more today
 		if t := &s.topics.Topics[i]; sizeKey(s.topics.TopicInput(t)) == "retention.bytes" {
-			needed, _ := units.ParseBytes(s.units.SettingUp(fit.SmallestLimit(s.scenario, s.topics, t))) // SettingUp prints a valid size
-			limits[i] = max(limits[i], needed)
+			limits[i] = max(limits[i], s.units.UpAsSetting(fit.SmallestLimit(s.scenario, s.topics, t)))
 		}
 	}
 	limited := *s

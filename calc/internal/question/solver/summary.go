@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -185,7 +186,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 	// [solver.withRetention] may have raised a default retention.ms to the local one, and the user must do the same.
 	for _, i := range s.varied {
 		if before := s.topics.TopicInput(&s.topics.Topics[i]); retentionKey(before) == "local.retention.ms" &&
-			millisOf(a.topics.TopicInput(&a.topics.Topics[i]), "retention.ms") != millisOf(before, "retention.ms") {
+			a.topics.TopicInput(&a.topics.Topics[i]).Value(conf.RetentionMs) != before.Value(conf.RetentionMs) {
 			r.Notes = append(r.Notes, fmt.Sprintf("Also raise retention.ms from its default to %d, because Kafka rejects a longer local retention.", a.retention))
 			break
 		}
@@ -240,7 +241,7 @@ func (s *solver) summarizeRetention(r *Solution, a *attempt) {
 func (s *solver) cappedTopics(a *attempt) (names []string) {
 	for _, i := range s.varied {
 		t := &a.topics.Topics[i]
-		if in := a.topics.TopicInput(t); millisOf(in, retentionKey(in)) != a.retention {
+		if timeOnDisk(a.topics.TopicInput(t)) != a.retention {
 			names = append(names, t.Name)
 		}
 	}

@@ -3,10 +3,9 @@ package solver
 import (
 	"errors"
 	"slices"
-	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -20,11 +19,11 @@ const noRetention = "retention does not apply to topics that are only compacted,
 // retentionKey returns the setting that limits how long a topic's data stays on a broker's disk. It
 // is "" for a topic that is only compacted.
 func retentionKey(in core.Input) string {
-	switch is := func(key string) bool { return strings.EqualFold(strings.TrimSpace(in.Get(key)), "true") }; {
-	case !cleanup.Has(in.Get("cleanup.policy"), "delete"):
+	switch {
+	case !in.Value(conf.CleanupPolicy).Deletes():
 		return ""
 	// A tiered topic stays on the broker for its local retention. If copying is disabled, Kafka applies retention.ms instead.
-	case is("remote.storage.enable") && !is("remote.log.copy.disable"):
+	case in.Value(conf.RemoteStorageEnable) && !in.Value(conf.RemoteLogCopyDisable):
 		return "local.retention.ms"
 	}
 	return "retention.ms"

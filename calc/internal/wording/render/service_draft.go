@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/cleanup"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -120,7 +120,7 @@ func (c *Service) despite(isAside func(provider.Verdict) bool) *Service {
 // answerDespite keeps the answer in the headline if it does not depend on the input g, which the verdict v asks for.
 func (c *Service) answerDespite(own *brief.Entry, g gap.Gap, v provider.Verdict) {
 	isCompacted := func(t provider.Topic) bool {
-		return cleanup.Has(t.Config.Get("cleanup.policy"), "compact")
+		return t.Config.Value(conf.CleanupPolicy).Compacts()
 	}
 	switch service := c.Request.Service; {
 	case service.AlwaysTiered && !slices.ContainsFunc(c.Request.Topics, isCompacted):
@@ -462,8 +462,8 @@ func (c *Service) keepsTodaysRetention(f provider.Fix) bool {
 	if before == nil || len(before.Topics) != 1 || f.Key != "retention.ms" || len(f.Also)+len(f.Unset) > 0 {
 		return false
 	}
-	text, isGiven := before.Topics[0].Config.Given(f.Key)
-	today, err := units.ParseMillis(text)
+	config := before.Topics[0].Config
+	today, ok := config.Lookup(conf.RetentionMs)
 	proposed, _ := units.ParseMillis(f.Value) // the fix has been verified
-	return isGiven && err == nil && 0 <= today && today <= proposed
+	return config.Has(conf.RetentionMs) && ok && 0 <= today && today <= proposed
 }
