@@ -72,12 +72,13 @@
   }
 
   /**
-   * Returns the words of a text. A key such as retention.ms is one word, and so is a time such as 04:00.
+   * Returns the words of a text. A key such as retention.ms is one word, and so are a time such as 04:00 and a share such as 90 %.
    * @param {string} text
    * @returns {string[]}
    */
   function words(text) {
-    return text.toLowerCase().replace(/\w+n['’]t\b/g, "not").match(/\d\d?:\d\d|[\p{L}\d]+(?:\.[\p{L}\d]+)*/gu) ?? [];
+    const plain = text.toLowerCase().replace(/\w+n['’]t\b/g, "not").replace(/(\d)\s%/g, "$1%");
+    return plain.match(/\d\d?:\d\d|\d+%|[\p{L}\d]+(?:\.[\p{L}\d]+)*/gu) ?? [];
   }
 
   /** @param {string} text */
@@ -116,6 +117,7 @@
     const known = new Set(entries.flatMap(({ body }) => [...body.keys()]));
     return words(query).flatMap((word, i, all) => {
       if (fillers.has(word) || /^\d{1,3}[a-z]{0,3}$/.test(word)) return []; // the reader's own figures, such as 48h
+      if (word.endsWith("%") && !entries.some(({ heading }) => heading.has(word))) return []; // a share counts only if a title has it
       if (known.has(normal(word))) return [[normal(word)]];
       const completed = i === all.length - 1 ? [...known].filter((other) => other.startsWith(word)) : [];
       return completed.length > 0 ? [completed] : word.split(".").map((part) => [normal(part)]);
