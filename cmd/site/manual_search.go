@@ -24,7 +24,7 @@ type searchEntry struct {
 }
 
 const (
-	questionsSource = manualDir + "/questions.md"
+	questionsSource = manualDir + "/guide.md"
 	// leadingParts is the number of the index's parts that precede the reference.
 	leadingParts = 2
 )
