@@ -22,7 +22,7 @@ func (p *Page) Script() Node {
 	}
 	return El("div.script",
 		El("p.also", El("a.save", Attrs{"href", view.ScriptName, "download", view.ScriptName}, fmt.Sprintf("Save %s", view.ScriptName)),
-			Anchor(view.ScriptName, "Read the script"), Anchor("docs/collect.html", "Options")),
+			Anchor(view.ScriptName, "Read the script"), Anchor("docs/scan-reference.html#options-of-collectsh", "Options")),
 		El("dl",
 			way("SSH", sshCommand),
 			way("Kubernetes", kubernetesCommand, "Kafka's tools need about 400 MB of free memory in the pod."),

@@ -89,7 +89,7 @@ func TestRunningClusterOpensWithTheScript(t *testing.T) {
 	for _, command := range scriptCommands[:3] {
 		assert.Contains(t, script, command, "the script shows the same commands")
 	}
-	assert.Contains(t, projectFile(t, "docs/collect.md"), eval[string](p, `textOf(".script").match(/\d+ MB/)[0]`))
+	assert.Contains(t, projectFile(t, "docs/scan.md"), eval[string](p, `textOf(".script").match(/\d+ MB/)[0]`))
 
 	p.pasteAt("body", "$ date\nTue Oct 13 14:10:02 UTC 2026\n")
 	p.waitText("#sentence", "cannot be read")
@@ -123,7 +123,7 @@ func TestStatesOfCollectedFiles(t *testing.T) {
 	assert.Contains(t, p.text("#running-dirs .vol"), "40 %", "the measured disk is first")
 	assert.Zero(t, p.count("#running-free, #next-steps"), "it has room")
 	assert.False(t, p.is(`$("`+pasteField+`").checkVisibility()`), "the empty field is folded")
-	assert.Equal(t, 1, p.count(`#request a[href="docs/collect.html"]`))
+	assert.Equal(t, 1, p.count(`#request a[href="docs/scan.html#scan-with-a-script"]`))
 	p.assertState(axe, "one healthy broker")
 	p.unfold("running-assumed")
 	assert.Zero(t, p.count(".script"), "the user has run it")

@@ -114,7 +114,7 @@ func (s *state) askedOutput() any {
 	case r.Script:
 		how := s.page.Script()
 		if s.hasRunScript() {
-			how = ui.El("p.small", ui.Anchor("docs/collect.html", "How to run collect.sh"))
+			how = ui.El("p.small", ui.Anchor("docs/scan.html#scan-with-a-script", "How to run collect.sh"))
 		}
 		return []any{how, ui.El("div.row.if-folded", ui.FileChooser("request-file", ".file"), pasteButton())}
 	case r.Command == "" || s.stepHasRequest():
