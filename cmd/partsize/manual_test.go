@@ -96,12 +96,10 @@ func TestManualCommands(t *testing.T) {
 	testsize.Slow(t)
 	var lines []string
 	for _, page := range manualPages(t) {
-		if filepath.Base(page) == "schedule.md" { // see schedule_test.go
-			continue
-		}
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
-		for _, block := range shellBlock.FindAllStringSubmatch(string(text), -1) {
+		unscheduled, _, _ := strings.Cut(string(text), "\n## Scan on a schedule\n") // see schedule_test.go
+		for _, block := range shellBlock.FindAllStringSubmatch(unscheduled, -1) {
 			for _, m := range commandLine.FindAllStringSubmatch(block[1], -1) {
 				lines = append(lines, m[1])
 			}
@@ -178,9 +176,8 @@ func TestManualExitCodes(t *testing.T) {
 			change + "disk=1TB clicks:topic.produce=1MB/s", change + "--max-increase 1GB",
 		},
 	}
-	text, err := os.ReadFile(repository + "/docs/exit-codes.md")
-	require.NoError(t, err)
-	assert.Equal(t, len(commands)+1, strings.Count(string(text), "\n| "), "rows with the header")
+	text, _, _ := strings.Cut(readPage(t, repository+"/docs/methods.md"), "**Exit code 2**")
+	assert.Equal(t, len(commands)+1, strings.Count(text, "\n| "), "rows with the header")
 	dir := exampleFiles(t)
 	statusIn := func(out string) string {
 		var got struct{ Brief answer.Brief }
@@ -188,7 +185,7 @@ func TestManualExitCodes(t *testing.T) {
 		return string(got.Brief.Status)
 	}
 	for result, lines := range commands {
-		row := regexp.MustCompile(regexp.QuoteMeta(result) + `.*\|(.*)\| (\d) \|(.*)\|`).FindStringSubmatch(string(text))
+		row := regexp.MustCompile(regexp.QuoteMeta(result) + `.*\|(.*)\| (\d) \|(.*)\|`).FindStringSubmatch(text)
 		require.NotNil(t, row, result)
 		status, exit, strict := strings.TrimSpace(row[1]), row[2], strings.TrimSpace(row[3])
 		for _, line := range lines {

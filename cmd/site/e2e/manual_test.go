@@ -57,7 +57,7 @@ func TestManualSearchAndNavigation(t *testing.T) {
 	search("self-host", `/^Host/`)
 	search("not in replicas", `/^What is .not in replicas/`)
 	search("exit code", `/exit code/i`)
-	search("unknown", `/^Statuses and exit codes/`)
+	search("unknown", `/^Statuses/`)
 	search("log.retention.hours", `/^retention\.ms /`)
 	search("KAFKA-15682", `/Tiered storage/i`)
 	search("timeindex", `/^Why are the index files/`)
