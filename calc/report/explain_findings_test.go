@@ -184,7 +184,7 @@ func TestFutureTimestampsPrecedeTheirSymptoms(t *testing.T) {
 }
 
 func TestEveryFindingHasACase(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/json/simulate.md")
+	doc, err := os.ReadFile("../../docs/json/output.md")
 	require.NoError(t, err)
 	covered := map[string]bool{"size-limit-per-partition": true, "size-above-expected": true, "size-below-expected": true, "oldest-record-unexplained": true} // in package answer
 	for _, c := range findingCases {

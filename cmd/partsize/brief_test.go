@@ -16,7 +16,7 @@ import (
 )
 
 func TestBriefIsAsDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/json/brief.md")
+	manual, err := os.ReadFile("../../docs/json/output.md")
 	require.NoError(t, err)
 	for _, part := range []any{answer.Brief{}, answer.Bar{}, answer.Fix{}, answer.Gap{}, answer.Transition{}} {
 		for field := range reflect.TypeOf(part).Fields() {

@@ -12,25 +12,25 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// described is a document of JSON, and commands that together write every field of it.
+// described is a section of docs/json/output.md, and commands that together write every field of it.
 type described struct {
-	document, from string // the part of the document that is about fields begins here
-	files          map[string]string
-	commands       []string
+	section  string
+	files    map[string]string
+	commands []string
 }
 
 var describedJSON = []described{
-	{"json/size.md", "# JSON", nil, []string{
+	{"size", nil, []string{
 		"size topic.produce=50MB/s partitions=24 replication.factor=3 brokers=6 racks=3 retention.ms=3d disk.price=0.1 --json",
 		"size topic.produce=50MB/s partitions=24 replication.factor=3 brokers=3 retention.ms=7d --service amazon-msk --json",
 		"size topic.produce=5MB/s brokers=1 disk=1TB --json",
 		"size topic.produce=5MB/s brokers=1 remote.storage.enable=true local.retention.ms=1d retention.ms=7d --json",
 	}},
-	{"json/cluster.md", "## Answer", map[string]string{"c.json": `{"format":"partsize-cluster/1",
+	{"cluster", map[string]string{"c.json": `{"format":"partsize-cluster/1",
 "brokers":[{"count":3,"log.dirs":"/a,/b","size":"100GiB"}],
 "topics":[{"name":"t","partitions":4,"replication.factor":2,"produce":"1MiB/s","skew":"zipf","settings":{"retention.ms":"1d"}}],
 "steps":[{"at":"5d","settings":{"retention.ms":"1h"}},{"at":"9d","lose_broker":2}]}`}, []string{"cluster c.json --format json"}},
-	{"json/check-service.md", "## JSON for one service", map[string]string{"t.txt": `Dynamic configs for topic orders are:
+	{"check --service", map[string]string{"t.txt": `Dynamic configs for topic orders are:
   retention.bytes=53687091200 sensitive=false synonyms={}
 Dynamic configs for topic users are:
   cleanup.policy=compact sensitive=false synonyms={}
@@ -40,7 +40,7 @@ Dynamic configs for topic users are:
 		"check --service apsaramq produce=1MB/s disk=300GB --json",
 		"check --service all partitions=36 storage=2TB retention.bytes=50GiB --json",
 	}},
-	{"json/read.md", "# JSON output", map[string]string{
+	{"read", map[string]string{
 		"server.properties": "log.retention.hours=24\nlog.retention.bytes=1GB\n",
 		"topics.txt":        "Topic: t\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: segment.bytes=1048576\n\tTopic: t\tPartition: 0\tReplicas: 1\n",
 		"dirs.txt":          `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/a","partitions":[{"partition":"t-0","size":5,"offsetLag":7,"isFuture":true}]}]}]}`,
@@ -51,7 +51,7 @@ Dynamic configs for topic users are:
 		"read formats/testdata/inputs/strimzi-kafka-1.yaml formats/testdata/inputs/ls-1.txt formats/testdata/inputs/ls-3.txt " +
 			"formats/testdata/inputs/du-1.txt formats/testdata/inputs/terraform-3.tf formats/testdata/inputs/cruise-control-2.json --json",
 	}},
-	{"json/check.md", "# JSON", nil, []string{
+	{"check", nil, []string{
 		"check produce=5MiB/s retention.ms=30d remote.storage.enable=true __remote_log_metadata:retention.ms=7d --json",
 	}},
 }
@@ -68,10 +68,12 @@ var (
 // The documents of JSON name every field that the commands write, and no other.
 func TestJSONIsAsDocumented(t *testing.T) {
 	for _, d := range describedJSON {
-		text, err := os.ReadFile(filepath.Join("../../docs", d.document))
+		text, err := os.ReadFile("../../docs/json/output.md")
 		require.NoError(t, err)
-		_, about, found := strings.Cut(string(text), d.from)
-		require.True(t, found, d.document)
+		common, _, _ := strings.Cut(string(text), "\n## ")
+		_, about, found := strings.Cut(string(text), "\n## "+d.section+"\n")
+		require.True(t, found, d.section)
+		about, _, _ = strings.Cut(about, "\n## ")
 		written := map[string]bool{}
 		for _, command := range d.commands {
 			var value any
@@ -79,7 +81,7 @@ func TestJSONIsAsDocumented(t *testing.T) {
 			fieldsIn(value, written)
 		}
 		named, first := map[string]bool{}, map[string]bool{}
-		for line := range strings.Lines(about) {
+		for line := range strings.Lines(common + about) {
 			cells := strings.SplitN(line, "|", 3)
 			for at, cell := range cells {
 				for _, code := range codeText.FindAllString(cell, -1) {
@@ -96,10 +98,10 @@ func TestJSONIsAsDocumented(t *testing.T) {
 			if strings.Contains(field, ".") {
 				continue // a key of Kafka's
 			}
-			assert.True(t, named[field], "%s says nothing of %s", d.document, field)
+			assert.True(t, named[field], "%s says nothing of %s", d.section, field)
 		}
 		for field := range first {
-			assert.True(t, written[field], "%s has %s, which no command here writes", d.document, field)
+			assert.True(t, written[field], "%s has %s, which no command here writes", d.section, field)
 		}
 	}
 }

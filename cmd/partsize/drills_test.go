@@ -51,7 +51,7 @@ func TestEveryKindOfStepHasADrill(t *testing.T) {
 	}
 	assert.ElementsMatch(t, kinds, drilled)
 
-	reference, err := os.ReadFile(repository + "/docs/json/scan.md")
+	reference, err := os.ReadFile(repository + "/docs/json/output.md")
 	require.NoError(t, err)
 	for _, kind := range kinds {
 		assert.Contains(t, string(reference), "`"+kind+"`")

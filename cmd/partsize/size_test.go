@@ -85,10 +85,10 @@ func TestSizingQuestions(t *testing.T) {
 	})
 }
 
-// docs/json/size.md names every field of the JSON.
+// docs/json/output.md names every field of the JSON.
 func TestSizeJSONIsDocumented(t *testing.T) {
 	t.Parallel()
-	manual, err := os.ReadFile("../../docs/json/size.md")
+	manual, err := os.ReadFile("../../docs/json/output.md")
 	require.NoError(t, err)
 	fields := map[string]bool{}
 	for _, args := range []string{"brokers=6 disk=2TB disk.price=0.1", "retention.ms=3d disk=500GB"} {

@@ -100,7 +100,7 @@ func TestNamesStayTextInCommands(t *testing.T) {
 }
 
 func TestEveryJSONFieldIsDocumented(t *testing.T) {
-	docs, err := os.ReadFile("../../../../docs/json/scan.md")
+	docs, err := os.ReadFile("../../../../docs/json/output.md")
 	require.NoError(t, err)
 	data, err := example().free(t, 200*GiB, "").JSON()
 	require.NoError(t, err)
