@@ -17,7 +17,7 @@ is random, so the answer holds for 95 of 100 placements.
 
 Files, in any order ("-" is standard input):
   a saved plan or cluster description (partsize-cluster/1), as in
-    ` + manualSite + `cluster.html
+    ` + manualSite + `input-formats.html
   the output of kafka-topics.sh or kafka-log-dirs.sh --describe, or of du
   server.properties, manifests, and anything else that "partsize read" accepts
 

@@ -66,9 +66,9 @@ Flags of both:
   --json            Same as --format json
   --config FILE     A file for both scenarios
 ` + screenHelp + `
-JSON of --with: ` + manualSite + `json/simulate.html
+JSON of --with: ` + manualSite + `json/output.html
 For several topics, it is that of "partsize cluster" for the changed scenario.
-JSON of --before: ` + manualSite + `json/diff.html
+JSON of --before: ` + manualSite + `json/output.html
 Exit codes: 0 an answer, 1 the status is fails, such as for a full disk,
 2 invalid input. With --before, it is also 1 if the change exceeds
 max.disk.usage (default 80%) or --max-increase.

@@ -18,7 +18,7 @@ var (
 	sharedFlags  = []string{"--details", "--strict", "--topic", "--series", "--series-scope", "--horizon", "--config", "--service"}
 	commandPages = map[string]string{
 		"size": "[Plan a cluster](sizing.md)", "scan": "[Look at a running cluster](scan.md)", "simulate": "the [guide](guide.md)",
-		"compare": "[Change a running cluster](changes.md) and [Check a pull request](pull-requests.md)", "cluster": "[Cluster descriptions](cluster.md)", "export": "[Export a change](export.md)",
+		"compare": "[Change a running cluster](changes.md) and [Check a pull request](pull-requests.md)", "cluster": "[Cluster descriptions](input-formats.md#cluster-descriptions)", "export": "[Export a change](export.md)",
 		"check": "[Managed services](sizing.md#managed-services) and [Tiered storage](metadata-check.md)",
 		"read":  "[Input formats](input-formats.md)", "render": "[Embed](embedding.md)", "docs": "[Embed](embedding.md)",
 	}
@@ -27,7 +27,7 @@ var (
 const cliIntro = `# CLI reference
 
 Generated from ` + "`partsize help`" + `, which also has examples. Every question accepts every [setting](settings.md), and applies it or lists it as
-unused. A FILE has one of the [input formats](input-formats.md), and - is standard input. See also the [exit codes](exit-codes.md).
+unused. A FILE has one of the [input formats](input-formats.md), and - is standard input. See also the [exit codes](methods.md#statuses-and-exit-codes).
 `
 
 // The reference has the usage and the flags of each command. The rest of its help repeats the command's page.

@@ -43,7 +43,7 @@ Formats and limits: ` + manualSite + `input-formats.html
 
   --format text|json   output format (default text)
   --json               same as --format json; see
-                       ` + manualSite + `json/read.html
+                       ` + manualSite + `json/output.html
 
 Exit codes: 0 all files were read, 2 a file could not be read.
 `

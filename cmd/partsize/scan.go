@@ -59,7 +59,7 @@ moves a replica.
   --save FILE           write the snapshot, which every command reads; - writes
                         it to standard output instead of the answer
   --script              print collect.sh; see
-                        ` + manualSite + `collect.html
+                        ` + manualSite + `scan.html
   --free SIZE           rank the ways to free this much in one log directory
   --on BROKER:PATH      the log directory for --free (default: one that has
                         failed, or else the fullest)
@@ -67,7 +67,7 @@ moves a replica.
   --strict              exit with 1 unless the status is ok
   --format text|json|md output format
   --json                same as --format json; see
-                        ` + manualSite + `json/scan.html
+                       ` + manualSite + `json/output.html
 
 Examples:
   partsize scan --bootstrap-server kafka-1:9092 --save snapshot.json
@@ -156,7 +156,7 @@ func scan(t *terminal, args []string) error {
 // printScript prints collect.sh. It rejects other arguments, which would seem to change the script.
 func (t *terminal) printScript(flags *flag.FlagSet, others []string) error {
 	if flags.NFlag() > 1 || len(others) > 0 {
-		return bad("run partsize scan --script > collect.sh, and pass options to the script itself; see "+manualSite+"collect.html",
+		return bad("run partsize scan --script > collect.sh, and pass options to the script itself; see "+manualSite+"scan-reference.html",
 			"--script accepts no other flag, file or setting")
 	}
 	_, err := io.WriteString(t.out, collectscript.Text)

@@ -64,7 +64,7 @@ Flags:
   --json            Same as --format json
   --config FILE     Same as a FILE argument
 ` + screenHelp + `
-JSON: ` + manualSite + `json/simulate.html
+JSON: ` + manualSite + `json/output.html
 Exit codes: 0 an answer, even with findings, 1 the status is fails, such as for
 a full disk, 2 invalid input.
 `
