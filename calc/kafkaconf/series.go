@@ -67,7 +67,7 @@ var ErrSeries = errors.New("cannot read traffic series")
 // row's time, and the last row's rate for the usual step. Counters and sums per row are converted to rates.
 //
 // The header or the cells name the unit, such as records/s or MiB/s. Rows are sorted if they are within about 500,000 rows
-// of their place. Memory does not grow with the file. docs/traffic-series.md lists the accepted forms.
+// of their place. Memory does not grow with the file. docs/input-formats.md lists the accepted forms.
 func ReadSeries(r io.Reader, options SeriesOptions) (*Series, error) {
 	if options.MaxPieces <= 0 {
 		options.MaxPieces = defaultMaxPieces

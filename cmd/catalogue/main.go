@@ -4,7 +4,7 @@
 //	catalogue -pseudo > pseudo.po                 a translation that only has accents, to see what is missing
 //	catalogue -po app/text/de.po -out build/text  sources in that language, for go build -overlay build/text/overlay.json
 //
-// It runs in the root of the repository. See docs/dev/translating.md.
+// It runs in the root of the repository. See docs/embedding.md.
 package main
 
 import (

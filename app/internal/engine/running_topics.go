@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// sourceLabels say where a throughput comes from. docs/json/scan.md explains the keys.
+// sourceLabels say where a throughput comes from. docs/json/output.md explains the keys.
 var sourceLabels = map[string]string{
 	"offsets": "from offsets", "readings": "seen during the scan", "segments": "from segment dates", "idle": "no recent writes",
 	"records": "assumed record size", "size": "guessed from the size", "metrics": "from metrics", "setting": "from your input",

@@ -13,7 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// The parts of a description in JSON. docs/cluster.md describes their fields.
+// The parts of a description in JSON. docs/input-formats.md describes their fields.
 type (
 	headJSON struct {
 		Format     string            `json:"format"`

@@ -64,7 +64,7 @@ func normalized(data []byte) []byte {
 
 var leadingComments = regexp.MustCompile(`\A(?:\s*(?:#|//).*\n)+`)
 
-// Decode parses a description in the format of docs/cluster.md. The error joins one [*Problem]
+// Decode parses a description in the format of docs/input-formats.md. The error joins one [*Problem]
 // per mistake, each with its line and key.
 func Decode(data []byte) (*Description, error) {
 	d, _, problems := decodeAll("", data)

@@ -124,7 +124,7 @@ type answerJSON struct {
 	Warnings []string              `json:"warnings"`
 }
 
-// JSON returns the result in the format of docs/json/cluster.md. Times are milliseconds, sizes are
+// JSON returns the result in the format of docs/json/output.md. Times are milliseconds, sizes are
 // bytes, and null means never.
 func (r *Result) JSON(sentence string, warnings []string) ([]byte, error) {
 	span, peak := r.Cluster.Peak()

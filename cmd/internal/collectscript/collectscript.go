@@ -1,5 +1,5 @@
 // Package collectscript holds collect.sh, which prints the facts about one broker that a scan needs. The site serves it, and
-// partsize scan --script prints it. docs/collect.md describes it.
+// partsize scan --script prints it. docs/scan-reference.md describes it.
 package collectscript
 
 import _ "embed"

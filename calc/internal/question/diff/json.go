@@ -12,7 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// jsonFormat names the format, which docs/json/diff.md describes.
+// jsonFormat names the format, which docs/json/output.md describes.
 const jsonFormat = "partsize-diff/1"
 
 type resultJSON struct {

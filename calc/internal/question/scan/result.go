@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Format is the value of the JSON field "format". docs/json/scan.md is its specification.
+// Format is the value of the JSON field "format". docs/json/output.md is its specification.
 const Format = "partsize-scan/1"
 
 // Result is the answer of a scan. A nil pointer is an unknown value. Times count from the snapshot.

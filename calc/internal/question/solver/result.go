@@ -20,7 +20,7 @@ import (
 // Format is the value of Result.Format.
 const Format = "partsize-size/1"
 
-// Result is the answer to a [Question]. Its JSON form is documented in docs/json/size.md. If nothing
+// Result is the answer to a [Question]. Its JSON form is documented in docs/json/output.md. If nothing
 // fits, the value that was solved for is nil and the other figures describe the closest attempt.
 type Result struct {
 	Format    string `json:"format"`

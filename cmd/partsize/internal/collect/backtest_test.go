@@ -20,7 +20,7 @@ import (
 )
 
 // The backtest gives generated traffic to the simulation of Kafka's log, scans it with the collector's look-ups, and compares
-// the forecast with what the simulation does next. docs/dev/measurements.md defines it, and docs/accuracy.md has the results of
+// the forecast with what the simulation does next. docs/accuracy.md defines it, and has the results of
 //
 //	go test ./cmd/partsize/internal/collect -run Backtest -v
 
