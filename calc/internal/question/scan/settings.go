@@ -176,7 +176,7 @@ func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 	if metrics != nil && !e.Throughput.Known() { // the snapshot's own measurement comes first, and a setting replaces both
 		given = estimate.Rate{Mean: scaled(estimate.PerDay(*metrics), units.Day, units.Second), Source: sourceMetrics}
 	}
-	var keys units.Bytes     // a count per partition; it has this type because it is parsed like a size
+	var keys int64           // per partition
 	recordBytes := units.KiB // a guess, unless the scan or a setting shows it
 	for _, p := range e.Partitions {
 		if p.RecordBytes > 0 {
@@ -185,21 +185,25 @@ func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 	}
 	hasRecordSize := false
 	for _, s := range settings {
+		var alone core.Input
+		_ = alone.Set(s.Key, s.Value) // readSettings has checked it
 		switch s.Key {
 		case "topic.produce", "produce":
-			rate, _ := units.ParseRate(s.Value)
+			rate := alone.Value(conf.TopicProduce)
+			if s.Key == "produce" {
+				rate = alone.Value(conf.Produce)
+			}
 			amount, per := rate.Ratio()
 			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), units.Day, per), Source: sourceSetting}
 			if s.Key == "produce" { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
 		case "topic.keys":
-			total, _ := units.ParseBytes(s.Value)
-			keys = (total + units.Bytes(count) - 1) / units.Bytes(count) // per partition, rounded up
+			keys = (alone.Value(conf.TopicKeys) + int64(count) - 1) / int64(count) // rounded up
 		case "record.keys":
-			keys, _ = units.ParseBytes(s.Value)
+			keys = alone.Value(conf.RecordKeys)
 		case "record.value":
-			recordBytes, _ = units.ParseBytes(s.Value)
+			recordBytes = max(alone.Value(conf.RecordValue), 0) // a null value has no bytes
 			hasRecordSize = true
 		}
 	}
@@ -209,7 +213,7 @@ func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 		given = estimate.Rate{Mean: scaled(e.Records.Mean, estimate.PerDay(recordBytes), 1), Source: sourceSetting}
 	}
 	t.rate = e.Throughput
-	t.keyBytes = scaled(keys, max(recordBytes, 1), 1)
+	t.keyBytes = scaled(units.Bytes(keys), max(recordBytes, 1), 1)
 	if given.Known() { // a given throughput has no range
 		given.Low, given.High = given.Mean, given.Mean
 		t.rate = given
