@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -79,7 +80,7 @@ var sizeKeys = []string{"topic.size", "partition.size"}
 // remeasured returns the settings of a topic in a form that keeps its throughput after some changes. A measured size or age
 // describes today's log, and would imply another throughput with other settings. shared are the settings that it inherits.
 func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pairs {
-	if len(own.Only(cluster.SizeKeys...)) == 0 || len(changes.Only(cluster.SizeKeys...)) > 0 {
+	if len(own.Only(keyset.Measurement...)) == 0 || len(changes.Only(keyset.Measurement...)) > 0 {
 		return own
 	}
 	settings := slices.Concat(shared, own.Without(link.PasteKeys...))
@@ -102,7 +103,7 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 		// A link can hold this change exactly, so the disks start with today's data.
 		return link.Override(link.Pairs{{Key: cluster.MeasuredRetention, Value: before.Get("retention.ms")}}, own)
 	}
-	restated := own.Without(cluster.SizeKeys...)
+	restated := own.Without(keyset.Measurement...)
 	if !log.Delete || log.RetentionMs < 0 && log.RetentionBytes < 0 { // today's data stays
 		restated = append(restated, own.Only(sizeKeys...)...)
 	}

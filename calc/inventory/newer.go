@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -151,7 +152,7 @@ type notOverridden struct {
 func (m *merger) compareNotOverridden() {
 	for _, s := range m.notOverridden {
 		inherited := valueAmong(m.inv.Broker, s.Key)
-		keepsMore := slices.Contains(effect.KeepingKeys, s.Key) && inherited.isSet && effect.CompareKept(s.Key, inherited.value, s.Value) > 0
+		keepsMore := keyset.Keeping.Has(s.Key) && inherited.isSet && effect.CompareKept(s.Key, inherited.value, s.Value) > 0
 		if s.Origin == kafkaconf.OriginSet || s.Origin == kafkaconf.OriginUnclear && keepsMore {
 			m.disagree(s.notice, "topic %s: %s=%s from %s is used, although this output lacks it; keep only the current output",
 				textfmt.Clip(s.notice.Subject, 80), s.Key, textfmt.Clip(s.Value, 60), s.File)

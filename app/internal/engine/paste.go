@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -113,7 +114,7 @@ func replacedBy(pasted view.Pairs, topic *inventory.Topic) (unset view.Pairs) {
 		case p.Key == "partition.size":
 			keys = append(keys, "topic.size", "oldest.record", "skew", view.MeasuredRetention)
 		case p.Key == "produce.series":
-			keys = slices.Concat(keys, view.ReplacedBySeries, []string{"produce.growth"})
+			keys = slices.Concat(keys, keyset.ReplacedBySeries, []string{"produce.growth"})
 		}
 	}
 	if topic != nil && (len(topic.Settings) > 0 || topic.Partitions != nil) { // what it omits is not overridden

@@ -55,10 +55,7 @@ func IsSetting(key string) bool {
 var basicKeys = append([]string{"partitions", "replication.factor", "brokers", "disk"}, volumeKeys...)
 
 // volumeKeys say how much data a topic has. The form shows those of one scope together.
-var volumeKeys = append([]string{PerPartition, PerTopic}, measuredKeys...)
-
-// measuredKeys describe a topic as it is today, so they cannot be tried.
-var measuredKeys = keyset.Measurement
+var volumeKeys = append([]string{PerPartition, PerTopic}, keyset.Measurement...)
 
 // Field returns the field of a setting. The answer on screen says whether its value is assumed.
 func (s *Store) Field(key string) view.Field {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf/keyset"
 )
 
 // NewRow stands for a topic that [Store.UseSeries] adds.
@@ -38,7 +39,7 @@ func (s *Store) UseSeries(row int, series view.PastedSeries) {
 			tried, replaced = c.Entry(row, PerTopic).Try, c.Today(row)
 		}
 		set(view.SeriesKey, series.Value())
-		for _, p := range replaced.Only(view.ReplacedBySeries...) {
+		for _, p := range replaced.Only(keyset.ReplacedBySeries...) {
 			set(p.Key, "")
 		}
 		if tried != "" {
@@ -50,7 +51,7 @@ func (s *Store) UseSeries(row int, series view.PastedSeries) {
 // UsePartitionSeries makes a series the throughput on the Partition tab.
 func (s *Store) UsePartitionSeries(series view.PastedSeries) {
 	var pairs view.Pairs
-	for _, key := range view.ReplacedBySeries {
+	for _, key := range keyset.ReplacedBySeries {
 		pairs = append(pairs, view.Pair{Key: key})
 	}
 	s.Replace(Applied(s.BeforePaste(), append(pairs, view.Pair{Key: view.SeriesKey, Value: series.Value()})))

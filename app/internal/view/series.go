@@ -1,7 +1,6 @@
 package view
 
 import (
-	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -9,9 +8,6 @@ import (
 
 // SeriesKey is the setting for a throughput that was measured over time.
 const SeriesKey = "produce.series"
-
-// ReplacedBySeries are the other settings that say what a topic receives.
-var ReplacedBySeries = keyset.ReplacedBySeries
 
 // PastedSeries is a file with the throughput of one topic.
 type PastedSeries struct {

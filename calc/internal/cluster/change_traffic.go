@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -65,7 +66,7 @@ func (v *realCluster) leaderOf(p placement.Partition) *int32 {
 func (c *class) writes() throttle.Writes {
 	const week, peakWindow = 7 * units.Day, 10 * units.Minute
 	w := throttle.Writes{Mean: c.writtenAt(0), Known: !c.unknown}
-	if in := c.input; slices.ContainsFunc(CurveKeys, in.IsSet) {
+	if in := c.input; slices.ContainsFunc(keyset.Curve, in.IsSet) {
 		in.Reset("backlog") // the data at the start is no throughput
 		if s, err := scenarioFor(in, week); err == nil {
 			w.Mean = s.MeanRate()

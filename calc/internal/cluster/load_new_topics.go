@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 )
@@ -73,5 +74,5 @@ func (l *loader) addNewTopics(names []string) {
 
 // forNewTopic returns the settings for all topics without those that describe existing data.
 func forNewTopic(shared []core.Pair) []core.Pair {
-	return slices.DeleteFunc(slices.Clone(shared), func(p core.Pair) bool { return slices.Contains(SizeKeys, p.Key) })
+	return slices.DeleteFunc(slices.Clone(shared), func(p core.Pair) bool { return keyset.Measurement.Has(p.Key) })
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -112,9 +111,6 @@ func (d *Description) spread(on usage.Cluster, counts map[string]int) {
 func (d *Description) hasLoad(t *Topic) bool {
 	return !t.Produce.Zero() || t.wholeSeries != "" || HasSetting(d, t, "topic.size")
 }
-
-// LoadsPerPartition are the settings with a rate or a size that each partition receives.
-var LoadsPerPartition = keyset.LoadsPerPartition
 
 // hasLoadPerPartition reports whether more partitions would add to what the topic receives.
 func (d *Description) hasLoadPerPartition(t *Topic) bool {

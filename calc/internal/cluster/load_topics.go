@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -415,7 +416,7 @@ func (l *loader) warnOfSharedAmounts(shared []core.Pair, hasFiles bool) {
 	if len(d.Topics) > 1 && names.HasKey(shared, "topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
-	for _, key := range SizeKeys {
+	for _, key := range keyset.Measurement {
 		if len(d.Topics)-len(NewTopics(d)) > 1 && names.HasKey(shared, key) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}

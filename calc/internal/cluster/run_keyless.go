@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -113,7 +114,7 @@ func (r *runner) negligibleClasses(until units.Millis) (classes []int) {
 // partition.
 func (d *Description) staysNegligible(t *Topic, c *class) bool {
 	written := intmath.Mul(int64(c.writtenIn(usage.LongestFill)), int64(t.Partitions*max(t.Count, 1)*len(d.Topics)))
-	return written < int64(BrokersOf(d).SmallestDir()/100) && !HasSetting(d, t, CurveKeys...)
+	return written < int64(BrokersOf(d).SmallestDir()/100) && !HasSetting(d, t, keyset.Curve...)
 }
 
 // IsNegligible reports whether a simulated topic has no key count or no retention limit, but is too small for that to matter.

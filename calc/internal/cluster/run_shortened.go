@@ -52,10 +52,10 @@ func Shortened(d *Description) *Description {
 func Varies(d *Description) bool {
 	return len(d.Changes) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool {
 		policy := conf.PolicyIn(valueOf(d.settingsOf(&t), "cleanup.policy"))
-		if policy.Compacts() && (policy.Deletes() || HasSetting(d, &t, CurveKeys...)) {
+		if policy.Compacts() && (policy.Deletes() || HasSetting(d, &t, keyset.Curve...)) {
 			return true
 		}
-		return t.Present != nil || HasSetting(d, &t, varyingKeys...)
+		return t.Present != nil || HasSetting(d, &t, keyset.NotRepeating...)
 	})
 }
 

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/upload"
@@ -99,7 +100,7 @@ func (r *runner) uploadsOf(c *class) (lasting, busiest upload.Load) {
 	log := outcome.OfSettings(s).Log
 	mean := upload.Of(log, remote.CopyQuota, s.MeanRate())
 	busiest = mean
-	if slices.ContainsFunc(CurveKeys, in.IsSet) {
+	if slices.ContainsFunc(keyset.Curve, in.IsSet) {
 		busiest = upload.Of(log, remote.CopyQuota, units.ByteRate(BusiestRate(s, c.settles).PerSecond()))
 	}
 	if in.IsSet("produce.stop") || in.IsSet("produce.series") || in.IsSet(usage.LoadKey) || GrowthOf(in) < 0 { // the throughput may end, or drop for good

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
@@ -58,7 +58,7 @@ func holdsChange(d planfile.Document) bool {
 
 // describesToday reports whether a key is a measurement, which no change can alter.
 func describesToday(key string) bool {
-	return key == scenario.UsedKey || key == scenario.GrowthKey || slices.Contains(cluster.SizeKeys, key)
+	return key == scenario.UsedKey || key == scenario.GrowthKey || keyset.Measurement.Has(key)
 }
 
 // ChangesMeasuredData reports whether a new value would explain a measured size anew, so that the disks would seem to stay as full as they are.

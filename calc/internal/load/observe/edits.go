@@ -3,6 +3,7 @@ package observe
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
@@ -18,7 +19,7 @@ func (r *reading) edits(all, scanned *inventory.Inventory) (edits []Difference) 
 	beside := *all
 	beside.Files = slices.DeleteFunc(slices.Clone(all.Files), func(f inventory.File) bool { return f.Format == snapshot.Format })
 	configs, _ := r.brokerConfigs(&beside)
-	for _, key := range effect.KeepingKeys {
+	for _, key := range keyset.Keeping {
 		for _, file := range claimsOn(key, configs, nil) {
 			reported, isEdited := replacedBy(file, key, c.Snapshot)
 			if file.isReport || !isEdited {

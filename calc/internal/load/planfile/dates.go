@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -53,7 +54,7 @@ func (d Document) figures() (all link.Pairs) {
 	if used := today.Cluster.Only(UsedKey); len(used) > 0 {
 		return used
 	}
-	keys := slices.Concat(cluster.SizeKeys, throughputKeys, []string{cluster.TotalKey})
+	keys := slices.Concat(keyset.Measurement, throughputKeys, []string{cluster.TotalKey})
 	for _, row := range today.Topics {
 		all = slices.Concat(all, row.Today.Only(keys...))
 		if len(row.Today) == 0 && (d.Baseline != nil || !HasToday(d)) { // otherwise they are tried

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -48,7 +48,7 @@ func withClusterAsScenario(state link.State) link.State {
 // withDefaultsOfCreatedTopics adds a step after each that creates a topic in a separate cluster, where the main topic's
 // settings are the defaults of all.
 func withDefaultsOfCreatedTopics(state link.State) link.State {
-	defaults, _ := link.SplitSettings(state.Pairs().Without(cluster.SizeKeys...).Without("produce", "topic.produce", nameKey, "topic.id"))
+	defaults, _ := link.SplitSettings(state.Pairs().Without(keyset.Measurement...).Without("produce", "topic.produce", nameKey, "topic.id"))
 	overrides := link.MoreList.NewTopic("", defaults)[link.OverridesColumn]
 	if overrides == "" {
 		return state

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
@@ -49,7 +50,7 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
 	for _, p := range slices.Concat(without(s.Input.Settings, isTopicSetting), s.Input.forAll) {
 		_, _, known := core.SettingOf(p.Key)
-		if known && !cluster.OwnKey(p.Key) && !slices.Contains(cluster.SizeKeys, p.Key) && p.Key != "seed" {
+		if known && !cluster.OwnKey(p.Key) && !keyset.Measurement.Has(p.Key) && p.Key != "seed" {
 			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
 		}
 	}

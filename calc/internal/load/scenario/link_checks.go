@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -78,7 +78,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	}
 	own, shared := link.SplitSettings(l.settings)
 	if !link.Input(own).HasThroughput() && main.Input.HasThroughput() { // it is inferred from the size
-		own = own.Without(cluster.SizeKeys...).With("topic.produce", main.Input.Get("topic.produce"))
+		own = own.Without(keyset.Measurement...).With("topic.produce", main.Input.Get("topic.produce"))
 	}
 	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {

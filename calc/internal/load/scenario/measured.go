@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -14,7 +15,7 @@ import (
 // setsSize reports whether some settings contain a measured size.
 func setsSize(settings []core.Pair) bool {
 	return slices.ContainsFunc(settings, func(p core.Pair) bool {
-		return slices.Contains(cluster.SizeKeys, names.WithoutTopic(p.Key)) || p.Key == UsedKey
+		return keyset.Measurement.Has(names.WithoutTopic(p.Key)) || p.Key == UsedKey
 	})
 }
 
@@ -55,7 +56,7 @@ func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
 // HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
 func (s *Scenario) HasMeasuredSizes() bool {
 	inTable := func(t inventory.Topic) bool {
-		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return slices.Contains(cluster.SizeKeys, v.Key) })
+		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return keyset.Measurement.Has(v.Key) })
 	}
 	return len(s.Input.Inventory.Sizes) > 0 || setsSize(s.Input.Settings) || slices.ContainsFunc(s.Input.Inventory.Topics, inTable)
 }

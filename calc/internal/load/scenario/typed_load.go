@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -46,7 +47,7 @@ func restoreRates(d *cluster.Description, t *cluster.Topic, in *core.Input) {
 	}
 	merged := cluster.InputOf(d, t)
 	in.Reset("produce")
-	for _, key := range append([]string{"topic.produce"}, cluster.RateKeys...) {
+	for _, key := range append([]string{"topic.produce"}, keyset.OwnRates...) {
 		if value, given := merged.Given(key); given {
 			_ = in.Set(key, value) // core.NewScenario reports one that is out of range
 		}

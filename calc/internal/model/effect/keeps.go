@@ -5,17 +5,13 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
 
 // This file chooses between the values that brokers may have for the default of a topic config.
 
-// KeepingKeys are the topic configs that decide how much a log keeps. The policy is first, because it decides which others apply.
-var KeepingKeys = keyset.Keeping
-
-// CompareKept returns a positive number if the value a of one of [KeepingKeys] keeps more data than b, and 0 if both keep the same.
+// CompareKept returns a positive number if the value a of one of [keyset.Keeping] keeps more data than b, and 0 if both keep the same.
 // The policy compact counts as keeping more than delete, because no record expires under it.
 func CompareKept(key, a, b string) int {
 	kept := func(value string) (rank int64) {
@@ -35,7 +31,7 @@ func CompareKept(key, a, b string) int {
 	return cmp.Compare(kept(a), kept(b))
 }
 
-// MayKeepLess reports whether the value to of one of [KeepingKeys] removes data that from keeps. That holds in both directions for the
+// MayKeepLess reports whether the value to of one of [keyset.Keeping] removes data that from keeps. That holds in both directions for the
 // policies compact and delete.
 func MayKeepLess(key, from, to string) bool {
 	if key == "cleanup.policy" {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -104,7 +105,7 @@ func (s *solver) withFactor(x int64) *cluster.Description {
 	if !s.scalesSome() {
 		return scaled
 	}
-	rates := slices.DeleteFunc(scaled.Settings, func(p core.Pair) bool { return !slices.Contains(cluster.RateKeys, p.Key) })
+	rates := slices.DeleteFunc(scaled.Settings, func(p core.Pair) bool { return !keyset.OwnRates.Has(p.Key) })
 	some := *s.topics
 	some.Topics = slices.Clone(some.Topics)
 	for i, own := range scaled.Topics {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -140,7 +141,7 @@ func reasonFor(p *cluster.Profile, difference units.Bytes) string {
 		return "uploads"
 	case difference < 0 && size >= 0: // the size limit deletes before the retention time ends
 		return "size_limit"
-	case slices.ContainsFunc(cluster.CurveKeys, in.IsSet):
+	case slices.ContainsFunc(keyset.Curve, in.IsSet):
 		return "traffic"
 	case difference < 0 && p.Growing: // the simulation ends before the log has its full size
 		return "horizon"

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
@@ -138,7 +139,7 @@ func (s *solver) remoteGrowth(w *workload) string {
 			if cluster.RemoteSizeOf(p).Until == 0 {
 				continue
 			}
-			if in := p.Scenario.Input(); in.IsSet("steps") || slices.ContainsFunc(cluster.CurveKeys, in.IsSet) {
+			if in := p.Scenario.Input(); in.IsSet("steps") || slices.ContainsFunc(keyset.Curve, in.IsSet) {
 				return "still growing"
 			}
 			daily = intmath.Add(daily, p.Scenario.MostBytes(units.Day))
