@@ -40,7 +40,7 @@ func (c Change) typedDefaults() (keys []string) {
 func (c Change) showDefaults(t *TopicChange) {
 	t.isForBrokers = true
 	for _, key := range c.typedDefaults() {
-		if t.Before.Get(key) == t.After.Get(key) {
+		if !t.Before.Differs(t.After, key) {
 			t.Before.Reset(key)
 			t.After.Reset(key)
 			t.today.Overrides = t.today.Overrides.Without(key)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -47,8 +48,8 @@ func (o *exportOrder) add(t *TopicChange, text string) {
 	for _, key := range slices.Sorted(maps.Keys(kept)) {
 		part.current = append(part.current, core.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
 	}
-	from := countIn(t.Before, "partitions")
-	to := countIn(t.After, "partitions")
+	from := countIn(t.Before, conf.Partitions)
+	to := countIn(t.After, conf.Partitions)
 	if 0 < from && from < to {
 		part.partitions = []core.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
 	}
@@ -58,14 +59,14 @@ func (o *exportOrder) add(t *TopicChange, text string) {
 	o.parts = append(o.parts, part)
 	before, after := t.factors()
 	o.copies = o.copies || before > 0 && after > before
-	if minimum := countIn(t.After, minInSync); minimum != countIn(t.Before, minInSync) {
+	if minimum := countIn(t.After, conf.MinInsyncReplicas); minimum != countIn(t.Before, conf.MinInsyncReplicas) {
 		o.sets[t.Name] = minimum
 	}
 }
 
 // factors returns the replication factor on both sides, or 0 where it is unknown. The running topic outranks the baseline.
 func (t *TopicChange) factors() (before, after int) {
-	const key = "replication.factor"
+	const key = conf.ReplicationFactor
 	before = countIn(t.Before, key)
 	after = countIn(t.After, key)
 	if before != after {
@@ -82,8 +83,8 @@ func (o *exportOrder) postponeMinInSync(t *TopicChange, isCompared bool) {
 		before = 1
 	}
 	gainsReplicas := before > 0 && after > before || o.repairs && t.Read != nil && len(t.Read.OutOfSync) > 0
-	needed := countIn(t.After, minInSync)
-	if !gainsReplicas || needed <= max(countIn(t.Before, minInSync), 1) {
+	needed := countIn(t.After, conf.MinInsyncReplicas)
+	if !gainsReplicas || needed <= max(countIn(t.Before, conf.MinInsyncReplicas), 1) {
 		return
 	}
 	o.postponed = append(o.postponed, cmp.Or(t.Name, cluster.DefaultTopic))
@@ -150,7 +151,7 @@ func (r *resolvedPlan) minimums() (all []advice.Minimum) {
 
 // changesCounts reports whether the topic gets other partitions or replicas than it is known to have.
 func (t *TopicChange) changesCounts() bool {
-	for _, key := range countKeys {
+	for _, key := range [...]conf.Key[int64]{conf.Partitions, conf.ReplicationFactor} {
 		before := countIn(t.Before, key)
 		after := countIn(t.After, key)
 		if before > 0 && after > 0 && before != after {

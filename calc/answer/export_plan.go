@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
@@ -207,7 +208,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 	}
 	if i := a.Instance; i != nil {
 		for n, t := range i.Request.Topics {
-			count(t.Name, i.Request.Input(n).Get("partitions"), i.Request.Input(n).Get("replication.factor"))
+			count(t.Name, i.Request.Input(n).Text(conf.Partitions), i.Request.Input(n).Text(conf.ReplicationFactor))
 			if i.Request.Service == nil && t.Replicas == 0 { // each service has its own default
 				all[t.Name] = all[t.Name].Only("partitions")
 			}
@@ -368,7 +369,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 		}
 		return
 	}
-	if t.Origin("retention.ms") == scenario.Assumed && !change.After.IsSet("retention.ms") && change.After.Get("cleanup.policy") != "compact" {
+	if t.Origin("retention.ms") == scenario.Assumed && !change.After.IsSet("retention.ms") && change.After.Text(conf.CleanupPolicy) != "compact" {
 		p.defaultRetention = append(p.defaultRetention, t.Name)
 	}
 	p.create(change)
@@ -482,7 +483,7 @@ func (p *planExport) write(t *TopicChange) {
 func (p *planExport) textOf(t *TopicChange) (o export.Output) {
 	isPlaced := p.resolved.guide != nil && p.resolved.needs.Planned && p.format == KafkaTopics
 	if isPlaced {
-		p.resolved.extends = p.resolved.extends || countIn(t.After, "partitions") > countIn(t.Before, "partitions")
+		p.resolved.extends = p.resolved.extends || countIn(t.After, conf.Partitions) > countIn(t.Before, conf.Partitions)
 		copySetting(&t.Before, t.After, "replication.factor")
 	}
 	if p.resolved.change != nil && p.resolved.change.Write != nil {
@@ -528,7 +529,7 @@ func (p *planExport) create(t *TopicChange) {
 	if pairs := elsewhere[export.ProducerScope]; pairs != nil {
 		p.warn(fmt.Sprintf("Set %s in the producers. Producer settings are not included.", textfmt.And(pairs)))
 	}
-	if t.After.Get("steps") != "" {
+	if t.After.Value(conf.Steps) != "" {
 		p.warn("Scheduled changes (steps) are not included. Export each of them as a change of its own.")
 		p.Incomplete = true
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -31,7 +32,7 @@ func (r *resolvedPlan) scriptOf(cuts []exportedCut) (script advice.Script) {
 			script.Topics = append(script.Topics, t)
 			continue
 		}
-		t.Partitions = countIn(p.change.After, "partitions")
+		t.Partitions = countIn(p.change.After, conf.Partitions)
 		for _, s := range p.change.advised() {
 			isCut := names.HasKey(byPart[p].short, s.Key)
 			switch s = p.change.withExpectedValue(s, isCut); {

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
@@ -66,11 +67,10 @@ func withDoubledThroughput(r provider.Request) provider.Request {
 	topics := make([]provider.Topic, len(r.Topics))
 	for i, t := range r.Topics {
 		topics[i] = provider.Topic{Name: t.Name, Partitions: t.Partitions, Replicas: t.Replicas}
-		for _, key := range []string{"produce", "topic.produce"} {
-			text, _ := t.Config.Given(key)
-			if rate, err := units.ParseRate(text); err == nil {
+		for _, key := range [...]conf.Key[units.Rate]{conf.Produce, conf.TopicProduce} {
+			if rate, ok := t.Config.Lookup(key); ok && t.Config.Has(key) {
 				topics[i].Config = t.Config
-				_ = topics[i].Set(key, rate.Scaled(2, 1).Text()) // see Measure below
+				_ = topics[i].Set(key.String(), rate.Scaled(2, 1).Text()) // see Measure below
 			}
 		}
 	}

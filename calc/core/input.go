@@ -70,6 +70,25 @@ func (in *Input) Set(key, value string) error {
 	return nil
 }
 
+// Apply sets some pairs in their order. It stores an invalid one too, and [NewScenario] reports it.
+func (in *Input) Apply(pairs ...Pair) {
+	for _, p := range pairs {
+		_ = in.Set(p.Key, p.Value)
+	}
+}
+
+// CopyFrom gives a key the text that was set for it in another input, valid or not. It resets the key if there is none.
+func (in *Input) CopyFrom(other Input, key string) {
+	if text, given := other.Given(key); given {
+		in.Apply(Pair{key, text})
+	} else {
+		in.Reset(key)
+	}
+}
+
+// Differs reports whether a key has another effective text in another input. Two spellings of one value differ.
+func (in Input) Differs(other Input, key string) bool { return in.Get(key) != other.Get(key) }
+
 // setUnknown stores an unknown key, and returns an error that suggests the closest known one. The error has the
 // value only if there is such a suggestion, because the value of any other key may be a secret.
 func (in *Input) setUnknown(key, value string) error {

@@ -254,8 +254,6 @@ func (s slot) number(text string) (int64, *units.FieldError) {
 		}
 	}
 	switch row.Kind {
-	case KindSize:
-		return parsed(units.ParseBytes(text))
 	case KindDuration:
 		if row.Key == "topic.peak.hours" && strings.TrimRight(trimmed, "0123456789") != trimmed {
 			// A text that ends in a digit has no unit, and this key counts hours.
@@ -264,15 +262,10 @@ func (s slot) number(text string) (int64, *units.FieldError) {
 		if unit > 1 { // log.retention.hours and the like accept only whole hours or minutes
 			return s.wholeUnits(text, unit)
 		}
-		return parsed(units.ParseMillis(text))
-	case KindShift: // a duration that may be negative
-		n, err := parseSigned(text)
-		return int64(n), err
 	case KindLength: // the size of a record's key or value, which may be null
 		if low == "null" || low == "none" {
 			return int64(sim.Null), nil
 		}
-		return parsed(units.ParseBytes(text))
 	case KindFraction:
 		if row.Key == "remote.price" {
 			text, _ = figure.CutCurrency(text)
@@ -284,7 +277,7 @@ func (s slot) number(text string) (int64, *units.FieldError) {
 		}
 		return parseScaled(text, 100, true) // hundredths of a percent
 	}
-	return parseCount(text)
+	return parsed(row.Kind.Number(text))
 }
 
 // asciiMinus replaces a leading Unicode minus sign (U+2212) with a hyphen.

@@ -26,7 +26,7 @@ func anyKeyOf[T conf.Value](row int) anyKey {
 	return anyKey{settings[row], func(in Input) (any, bool) { return in.Lookup(k) }, func(in *Input, value any) { in.Put(k, value.(T)) }}
 }
 
-// typedKeys returns all keys of package conf.
+// typedKeys returns all keys of package conf whose text is parsed.
 func typedKeys() (keys []anyKey) {
 	byType := map[string]func(int) anyKey{
 		"units.Millis": anyKeyOf[units.Millis], "units.Bytes": anyKeyOf[units.Bytes], "int64": anyKeyOf[int64], "bool": anyKeyOf[bool],
@@ -36,7 +36,7 @@ func typedKeys() (keys []anyKey) {
 		"TimestampSource": anyKeyOf[conf.TimestampSource], "ReplicaRole": anyKeyOf[conf.ReplicaRole],
 	}
 	for i, row := range Settings() {
-		if name := goType(row); name != "" {
+		if name := goType(row); name != "" && name != "string" {
 			keys = append(keys, byType[name](i))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,10 +28,16 @@ var wordTypes = map[string]string{
 	"message.timestamp.type": "TimestampType", "timestamps": "TimestampSource", "role": "ReplicaRole",
 }
 
+// textKeys are the settings whose text is their value.
+var textKeys = []string{"skew", "produce.series", "steps", "topic.name"}
+
 // goType returns the type of a setting's value, or "" if the setting has no key.
 func goType(row Setting) string {
 	if name, ok := wordTypes[row.Key]; ok {
 		return name
+	}
+	if slices.Contains(textKeys, row.Key) {
+		return "string"
 	}
 	return kindTypes[row.Kind]
 }

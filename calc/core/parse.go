@@ -32,6 +32,47 @@ func parseScaled(text string, scale uint64, percent bool) (int64, *units.FieldEr
 	return fieldResult(units.ParseScaled(text, scale, percent))
 }
 
+// Parse reads a text of this kind as a [units.Bytes], [units.Millis], [units.Rate], [units.Ratio] or [units.Version]. It returns nil for
+// an invalid text, and for the other kinds. It knows no word or code of a single setting, such as "unlimited" or -1.
+func (k Kind) Parse(text string) any {
+	switch k {
+	case KindSize, KindLength:
+		return ifValid(units.ParseBytes(text))
+	case KindDuration:
+		return ifValid(units.ParseMillis(text))
+	case KindRate:
+		return ifValid(units.ParseRate(text))
+	case KindRatio:
+		return ifValid(units.ParseRatio(text))
+	case KindVersion:
+		return ifValid(units.ParseVersion(text))
+	}
+	return nil
+}
+
+func ifValid(value any, err error) any {
+	if err != nil {
+		return nil
+	}
+	return value
+}
+
+// Number reads a size in bytes, a duration in milliseconds, or else a count. Like [Kind.Parse], it knows no words or codes. The
+// error is a [*FieldError] without a key.
+func (k Kind) Number(text string) (int64, error) {
+	switch k {
+	case KindSize, KindLength:
+		return plainNumber(units.ParseBytes(text))
+	case KindDuration:
+		return plainNumber(units.ParseMillis(text))
+	case KindShift:
+		return plainNumber(units.ParseSignedMillis(text))
+	}
+	return units.ParseCount(text)
+}
+
+func plainNumber[T ~int64](n T, err error) (int64, error) { return int64(n), err }
+
 func bad(text, problem string) *units.FieldError { return units.Invalid(text, problem) }
 
 func badNearest(text, problem, nearest string) *units.FieldError {

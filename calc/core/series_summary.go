@@ -1,6 +1,7 @@
 package core
 
 import (
+	"iter"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -17,6 +18,24 @@ func CutWholeTopic(series string) (entries string, isWhole bool) {
 		return series, false
 	}
 	return entries, true
+}
+
+// SeriesRates yields the times and rates of a value of produce.series. It skips a repetition, and invalid entries.
+func SeriesRates(series string) iter.Seq2[units.Millis, units.Rate] {
+	return func(yield func(units.Millis, units.Rate) bool) {
+		for entry := range strings.FieldsFuncSeq(series, endsRatePoint) {
+			if p, err := parseRatePoint(entry); err == nil && p.repeat == 0 && !yield(p.at, p.rate) {
+				return
+			}
+		}
+	}
+}
+
+// LastRate returns the rate that a valid value of produce.series ends with. ok is false if the series repeats.
+func LastRate(series string) (rate units.Rate, ok bool) {
+	series = strings.TrimRightFunc(series, betweenRatePoints)
+	p, err := parseRatePoint(series[strings.LastIndexFunc(series, endsRatePoint)+1:])
+	return p.rate, err == nil && p.repeat == 0
 }
 
 // partitionSeries returns the points of a valid series for the average partition.

@@ -69,12 +69,15 @@ func parseSeries(text string) (points []ratePoint, err *units.FieldError) {
 // betweenRatePoints reports whether a character is no part of an entry of a series.
 func betweenRatePoints(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) }
 
+// endsRatePoint reports whether a character separates the entries of a series.
+func endsRatePoint(r rune) bool { return r == ',' || r == ';' || r == '\n' }
+
 func parseRatePoints(text string) ([]ratePoint, *units.FieldError) {
 	var points []ratePoint
 	var kind units.Rate // the seriesKind of points
 	wrong := units.NewListErrors(text)
 	i := -1 // index of the entry, for errors; blank entries do not count
-	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || r == ';' || r == '\n' }) {
+	for part := range strings.FieldsFuncSeq(text, endsRatePoint) {
 		if strings.TrimSpace(part) == "" {
 			continue
 		}

@@ -174,9 +174,7 @@ func MarkUnknown(in *core.Input, origins Pairs) {
 
 // Input returns the input with the given settings.
 func Input(settings Pairs) (in core.Input) {
-	for _, p := range settings {
-		_ = in.Set(p.Key, p.Value) // core.NewScenario reports invalid values
-	}
+	in.Apply(settings...)
 	return in
 }
 

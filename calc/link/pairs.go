@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 )
 
@@ -16,6 +17,11 @@ func (p Pairs) Get(key string) string {
 		return p[i].Value
 	}
 	return ""
+}
+
+// Amount returns the size, duration or rate that the pairs give to a setting. See [core.ParseAmount].
+func (p Pairs) Amount[T conf.Amount](k conf.Key[T]) (value T, ok bool) {
+	return core.ParseAmount(k, p.Get(k.String()))
 }
 
 // Lists reports whether a key is in an option that lists keys, such as [Inherited].

@@ -339,7 +339,7 @@ func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
 		return nil
 	}
 	for _, f := range a.shrink(&sized, highest) {
-		limit, _ := units.ParseBytes(f.Value)
+		limit, _ := core.ParseAmount(conf.RetentionBytes, f.Value)
 		own := Fix{Key: "retention.bytes"}.of(t).Key
 		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p core.Pair) bool { return p.Key == own })
 		if !changesTopic || int64(limit) >= highest {

@@ -102,12 +102,8 @@ func (o *Option) parse(text string) (int64, error) {
 			return 0, &units.FieldError{Key: o.Key, Value: text, Problem: "is not one of " + strings.Join(o.Words, ", "), Nearest: closest(word, slices.Values(o.Words))}
 		}
 		return 0, nil
-	case core.KindSize:
-		n, err = number(units.ParseBytes(text))
-	case core.KindDuration:
-		n, err = number(units.ParseMillis(text))
-	case core.KindShift: // a duration that may be negative, such as time.zone=-5h
-		n, err = number(units.ParseSignedMillis(text))
+	case core.KindSize, core.KindDuration, core.KindShift:
+		n, err = o.Kind.Number(text)
 	default: // KindCount
 		n, err = o.count(text)
 	}
@@ -159,8 +155,6 @@ func (o *Option) count(text string) (int64, error) {
 	}
 	return 0, &units.FieldError{Value: text, Problem: "is not a whole number"}
 }
-
-func number[T ~int64](n T, err error) (int64, error) { return int64(n), err }
 
 // at returns err with its key and value replaced.
 func at(err error, key, value string) error {

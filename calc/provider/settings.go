@@ -193,7 +193,7 @@ func (r *Request) applyBounds(t *Topic, in *core.Input) {
 		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet("kafka.version"):
 			// The latest Kafka has a minimum of 1 MiB (KIP-1030), but IBM Event Streams allows 100 KiB. Kafka 3.9 accepts that.
 			// A version that the user has specified stays.
-			_ = in.Set("kafka.version", "3.9")
+			in.PutText(conf.KafkaVersion, "3.9")
 		}
 	}
 }
@@ -268,10 +268,8 @@ func parseSetting(row *core.Setting, text string) (int64, error) {
 		}
 	}
 	switch row.Kind {
-	case core.KindSize, core.KindLength:
-		return number(units.ParseBytes(text))
-	case core.KindDuration, core.KindShift:
-		return number(units.ParseMillis(text))
+	case core.KindSize, core.KindLength, core.KindDuration, core.KindShift:
+		return row.Kind.Number(text)
 	case core.KindFlag:
 		switch trimmed {
 		case "true":

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"math"
 	"strings"
 
@@ -13,79 +14,44 @@ import (
 func Reading(s *core.Setting, text string) string {
 	trimmed := strings.ToLower(strings.TrimSpace(text))
 	for _, n := range s.Names {
-		if trimmed == n.Word && n.Value == units.Unlimited {
+		if trimmed == n.Word && n.Value != units.Unlimited {
+			return ""
+		} else if trimmed == n.Word {
 			trimmed = "-1"
 		}
 	}
-	switch s.Kind {
-	case core.KindSize, core.KindLength:
-		return sizeReading(s, trimmed, text)
-	case core.KindDuration:
-		return durationReading(s, trimmed, text)
-	case core.KindRate:
-		r, err := units.ParseRate(text)
-		if err != nil || r.Zero() {
-			return ""
-		}
-		if r.Records() {
-			return r.String()
-		}
-		return both(r.String(), Number(r.PerSecond())+space+"B/s")
-	case core.KindVersion:
-		v, err := units.ParseVersion(text)
-		if err != nil {
-			return ""
-		}
-		return v.String()
-	case core.KindRatio:
-		r, err := units.ParseRatio(text)
-		if err != nil {
-			return ""
-		}
-		return r.String()
-	}
-	return ""
-}
-
-func sizeReading(s *core.Setting, trimmed, text string) string {
-	switch {
+	hasCodes := s.Min < 0 && (s.Kind == core.KindSize || s.Kind == core.KindLength || s.Kind == core.KindDuration)
+	switch value := s.Kind.Parse(text); {
 	case s.Kind == core.KindLength && (trimmed == "null" || trimmed == "none"):
 		return ""
-	case trimmed == "-1" && s.Min < 0:
+	case hasCodes && trimmed == "-1", value == units.Bytes(math.MaxInt64), value == units.Never: // Kafka has both for "no limit"
 		return "unlimited" //text:yes
-	case trimmed == "-2" && s.Min < 0:
+	case hasCodes && trimmed == "-2":
 		return "same as total retention"
+	default:
+		return valueReading(value)
 	}
-	b, err := units.ParseBytes(text)
-	if err != nil {
-		return ""
-	}
-	if b == math.MaxInt64 { // Kafka's default for "no limit"
-		return "unlimited" //text:yes
-	}
-	return both(b.String(), b.Exact())
 }
 
-func durationReading(s *core.Setting, trimmed, text string) string {
-	switch {
-	case trimmed == "-1" && s.Min < 0:
-		return "unlimited" //text:yes
-	case trimmed == "-2" && s.Min < 0:
-		return "same as total retention"
-	}
-	for _, n := range s.Names {
-		if trimmed == n.Word {
+// valueReading shows a result of [core.Kind.Parse].
+func valueReading(value any) string {
+	switch value := value.(type) {
+	case units.Bytes:
+		return both(value.String(), value.Exact())
+	case units.Millis:
+		return both(longSpan(value), value.Exact())
+	case units.Rate:
+		if value.Zero() {
 			return ""
 		}
+		if value.Records() {
+			return value.String()
+		}
+		return both(value.String(), Number(value.PerSecond())+space+"B/s")
+	case fmt.Stringer: // a version or a ratio
+		return value.String()
 	}
-	m, err := units.ParseMillis(text)
-	switch {
-	case err != nil:
-		return ""
-	case m == units.Never:
-		return "unlimited" //text:yes
-	}
-	return both(longSpan(m), m.Exact())
+	return ""
 }
 
 // both joins a readable form and an exact form, unless they are the same.

@@ -143,9 +143,9 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 		}
 		return units.Millis(n * synonym.Unit).Exact(), ""
 	}
-	switch row.Kind {
-	case core.KindSize:
-		if n, err := units.ParseBytes(text); err == nil {
+	switch n := row.Kind.Parse(text).(type) {
+	case units.Bytes:
+		if row.Kind == core.KindSize {
 			if n < 1000 {
 				return n.Exact(), ""
 			}
@@ -154,12 +154,11 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 			}
 			return n.Exact(), n.Decimal()
 		}
-	case core.KindDuration:
-		if n, err := units.ParseMillis(text); err == nil && text == n.Text() {
+	case units.Millis:
+		if text == n.Text() {
 			return n.Exact(), ""
-		} else if err == nil {
-			return n.String(), ""
 		}
+		return n.String(), ""
 	}
 	return "", ""
 }

@@ -1,9 +1,6 @@
 package cluster
 
 import (
-	"strconv"
-	"strings"
-
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -49,12 +46,15 @@ func SparedByCut(limit core.Pair, defaults core.Input, topics []ReachedTopic) ma
 
 // limitText returns a limit in Kafka's units as a user would type it.
 func limitText(key, value string) string {
-	n, err := strconv.ParseInt(value, 10, 64)
-	switch {
-	case err != nil || n <= 0:
-		return value
-	case strings.HasSuffix(key, ".ms"):
-		return units.Millis(n).Text()
+	switch limit := (core.Pair{Key: key, Value: value}).Parsed().(type) {
+	case units.Millis:
+		if limit > 0 {
+			return limit.Text()
+		}
+	case units.Bytes:
+		if limit > 0 {
+			return limit.ShortText()
+		}
 	}
-	return units.Bytes(n).ShortText()
+	return value
 }

@@ -26,7 +26,7 @@ func (d *Description) awaitsUpload(t *Topic) bool {
 
 // uploadAssumption names the default that the time of those uploads rests on. ok is false if there is none.
 func (d *Description) uploadAssumption() (a core.Assumption, ok bool) {
-	const key = "remote.upload.rate"
+	const key = conf.RemoteUploadRate
 	for i := range d.Topics {
 		t := &d.Topics[i]
 		if !d.awaitsUpload(t) {
@@ -37,9 +37,9 @@ func (d *Description) uploadAssumption() (a core.Assumption, ok bool) {
 		limit := upload.LimitOf(sim.RemoteConfig{Upload: rate, CopyQuota: quota}, t.stored[0].Segment)
 		share := int64(t.stored[0].QuotaShare)
 		switch isByRate := share == 0 || share > rate.PerSecond() || limit == upload.ByCopiers; {
-		case isByRate && !in.IsSet(key):
+		case isByRate && !in.Has(key):
 			why := fmt.Sprintf("Each broker uploads today's data of up to %d partitions at a time, each at this rate. Its network or disk may allow less.", upload.Copiers)
-			return core.Assumption{Key: key, Value: in.Get(key), Why: why}, true
+			return core.Assumption{Key: key.String(), Value: in.Text(key), Why: why}, true
 		case !isByRate && limit == upload.ByWindow:
 			why := fmt.Sprintf("Each broker uploads one segment every %d seconds, which exceeds its upload quota. Kafka counts an upload only for that long.", upload.WindowSeconds)
 			return core.Assumption{Key: "remote.log.manager.copy.quota.window.num", Value: strconv.Itoa(upload.WindowSeconds), Why: why}, true

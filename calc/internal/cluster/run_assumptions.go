@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -71,7 +72,7 @@ func (r *runner) topicAssumptions() []core.Assumption {
 		}
 		isAnyRetention := r.d.keepsMeasuredSize(t) && (IsDiskUsage(t) || r.d.change != nil)
 		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && !isAnyRetention && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
-			assume("retention.ms", in.Get("retention.ms"), "No retention time was specified, so Kafka's default is used.")
+			assume("retention.ms", in.Text(conf.RetentionMs), "No retention time was specified, so Kafka's default is used.")
 		}
 		if c.idle() && total(t.Present) > 0 && c.scenario.Input().IsSet("backlog") && limit.Expires(c.scenario.Log()) {
 			assume("backlog.age", "0", "The age of the existing data is unknown, so it is kept for a full retention time.")

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -28,8 +29,8 @@ type Backlog struct {
 // HasUploadQuota reports whether the brokers of a description have an upload quota.
 func HasUploadQuota(d *Description) bool {
 	limits := func(settings []core.Pair) bool {
-		quota, err := units.ParseBytes(valueOf(settings, upload.QuotaKey))
-		return err == nil && quota < outcome.MaxBytes // files often list the default
+		quota, ok := core.ParseAmount(conf.RemoteLogManagerCopyMaxBytesPerSecond, valueOf(settings, upload.QuotaKey))
+		return ok && quota < outcome.MaxBytes // files often list the default
 	}
 	return limits(d.Settings) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return limits(t.Settings) })
 }

@@ -49,13 +49,14 @@ func Inherited(key string, broker func(key string) (string, bool)) (value string
 		if !ok {
 			continue
 		}
+		setting := core.Pair{Key: s.Key, Value: text}
 		// A number counts even if it is out of bounds, as a retention of 0 is, because an input keeps it too.
 		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 && row.Kind != core.KindWords {
-			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), core.Pair{Key: s.Key, Value: text}, true
+			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), setting, true
 		}
-		if in := new(core.Input); in.Set(s.Key, text) == nil {
+		if in, err := setting.Alone(); err == nil {
 			if value, ok := in.KafkaValue(key); ok {
-				return value, core.Pair{Key: s.Key, Value: text}, true
+				return value, setting, true
 			}
 		}
 	}

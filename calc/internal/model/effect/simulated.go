@@ -1,6 +1,7 @@
 package effect
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	retention "github.com/partsize/partsize/calc/internal/model/limit"
@@ -15,7 +16,7 @@ func OfRuns(before, after *core.Answer) Effect {
 	old, now := before.Scenario, after.Scenario
 	e := OfInputs(old.Input(), now.Input())
 	oldLogs, newLogs := scheduledLogs(old), scheduledLogs(now)
-	sameSteps := old.Input().Get("steps") == now.Input().Get("steps") && len(oldLogs) == len(newLogs)
+	sameSteps := old.Input().Value(conf.Steps) == now.Input().Value(conf.Steps) && len(oldLogs) == len(newLogs)
 	for i, log := range newLogs {
 		if sameSteps {
 			e = e.Or(OfLogs(oldLogs[i], log))

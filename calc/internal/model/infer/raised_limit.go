@@ -103,8 +103,7 @@ func crossing(low, high LimitProbe) units.Bytes {
 
 // rounded returns a size as a setting has it.
 func (s LimitSearch) rounded(size units.Bytes) units.Bytes {
-	size, _ = units.ParseBytes(s.Units.SettingDown(max(size, 1))) // it has just been written
-	return size
+	return s.Units.DownAsSetting(max(size, 1))
 }
 
 // above returns a rounded size that exceeds another by at least a step, and by little more.

@@ -3,6 +3,7 @@ package outcome
 import (
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -39,7 +40,7 @@ func writtenInputs(baseline, changed *core.Answer) (before, after core.Input) {
 		before.Reset("topic.produce")
 		after.Reset("topic.produce")
 	} else if old.Applies() {
-		_ = before.Set("topic.produce", old.Rate.Setting(SizesOf(changed).Units)) // a valid value, without the digits that mean nothing
+		before.PutText(conf.TopicProduce, old.Rate.Setting(SizesOf(changed).Units)) // without the digits that mean nothing
 	}
 	if old != nil && size != nil && old.Bytes == size.Bytes {
 		for _, key := range [...]string{"topic.size", "partition.size"} {
@@ -57,26 +58,14 @@ func parsed(row *core.Setting, text string) any {
 			text = "-1"
 		}
 	}
-	var value any
-	var err error
-	switch row.Kind {
-	case core.KindSize, core.KindLength:
-		value, err = units.ParseBytes(text)
-	case core.KindDuration:
-		value, err = units.ParseMillis(text)
-	case core.KindVersion:
-		value, err = units.ParseVersion(text)
-	case core.KindRatio:
-		if ratio, err := units.ParseRatio(text); err == nil {
-			value = ratio.String()
-		}
-	case core.KindRate:
-		if rate, err := units.ParseRate(text); err == nil {
-			value = [2]any{rate.String(), rate.PerSecond()}
-		}
-	}
-	if value == nil || err != nil {
+	switch value := row.Kind.Parse(text).(type) {
+	case nil:
 		return text
+	case units.Ratio:
+		return value.String()
+	case units.Rate:
+		return [2]any{value.String(), value.PerSecond()}
+	default:
+		return value
 	}
-	return value
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -66,14 +67,14 @@ func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partit
 func withLimits(log sim.LogConfig, fix []core.Pair) sim.LogConfig {
 	for _, p := range fix {
 		switch p.Key {
-		case "segment.ms":
-			log.SegmentMs, _ = units.ParseMillis(p.Value)
-		case "segment.bytes":
-			log.SegmentBytes, _ = units.ParseBytes(p.Value)
-		case "retention.ms":
-			log.RetentionMs, _ = units.ParseMillis(p.Value)
-		case "retention.bytes":
-			log.RetentionBytes, _ = units.ParseBytes(p.Value)
+		case conf.SegmentMs.String():
+			log.SegmentMs, _ = p.Amount(conf.SegmentMs)
+		case conf.SegmentBytes.String():
+			log.SegmentBytes, _ = p.Amount(conf.SegmentBytes)
+		case conf.RetentionMs.String():
+			log.RetentionMs, _ = p.Amount(conf.RetentionMs)
+		case conf.RetentionBytes.String():
+			log.RetentionBytes, _ = p.Amount(conf.RetentionBytes)
 		}
 	}
 	return log

@@ -3,6 +3,7 @@ package present
 import (
 	"cmp"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -14,7 +15,7 @@ import (
 func (l *Log) Comparable(after core.Scenario) core.Scenario {
 	var settings []core.Pair
 	if l.Basis == Illustrated && !after.Input().HasThroughput() {
-		settings = append(settings, core.Pair{Key: "produce", Value: l.Scenario.Input().Get("produce")})
+		settings = append(settings, core.Pair{Key: "produce", Value: l.Scenario.Input().Text(conf.Produce)})
 	}
 	if after.Horizon() < l.Scenario.Horizon() {
 		settings = append(settings, core.Pair{Key: "horizon", Value: l.Scenario.Horizon().Text()})

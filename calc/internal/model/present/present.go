@@ -148,7 +148,7 @@ func changed(in core.Input, settings ...core.Pair) (core.Scenario, error) {
 	for _, p := range settings {
 		in.Reset(p.Key)
 		if p.Value != "" {
-			_ = in.Set(p.Key, p.Value) // NewScenario reports an invalid value
+			in.Apply(p)
 		}
 	}
 	return core.NewScenario(in)

@@ -3,6 +3,7 @@ package logview
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -24,7 +25,7 @@ func (s *Stage) try(t, changed *Topic) {
 	addsRisk := !isAtRisk && !today.source.Stored && len(report.DangerOf(changed.Metadata).Windows) > 0
 	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
 	at := s.opening
-	keepsLosses := isAtRisk && after.Input().Get("steps") == t.Simulated.Scenario.Input().Get("steps")
+	keepsLosses := isAtRisk && after.Input().Value(conf.Steps) == t.Simulated.Scenario.Input().Value(conf.Steps)
 	if isScheduled && !keepsLosses || addsRisk { // scheduled changes and the check of the metadata count from the start
 		at = today.source.Now
 	}

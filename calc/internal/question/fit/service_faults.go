@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/render"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -142,6 +141,5 @@ func keepOf(r *provider.Request, t *provider.Topic) units.Millis {
 	if t.Name != "" && r.Topics[0].Name == "" {
 		return 0
 	}
-	keep, _ := units.ParseMillis(link.Pairs(r.Given()).Get("keep")) // an invalid value is reported elsewhere
-	return keep
+	return r.GivenKeep()
 }

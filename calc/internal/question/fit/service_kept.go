@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says for how long the size limits keep records after a fix for a service. A limit is per partition, so that time also
@@ -49,7 +49,7 @@ func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter boo
 	}
 	for i := range r.Topics {
 		old, now := &r.Topics[i], &changed.Topics[i]
-		if old.Partitions == now.Partitions && old.Config.Get("retention.bytes") == now.Config.Get("retention.bytes") {
+		if old.Partitions == now.Partitions && !old.Config.Differs(now.Config, "retention.bytes") {
 			continue
 		}
 		if after := cutOf(&changed, i); after != nil {
@@ -118,8 +118,8 @@ func cutByDefault(r *provider.Request, topic int) *brief.CutShort {
 
 // SetsUnreachedLimit reports whether a fix only sets a size limit that no partition reaches at its throughput.
 func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
-	size, err := units.ParseBytes(f.Value)
-	if err != nil || len(f.Also)+len(f.Unset) > 0 {
+	size, isLimit := core.ParseAmount(conf.RetentionBytes, f.Value)
+	if !isLimit || len(f.Also)+len(f.Unset) > 0 {
 		return false
 	}
 	isSet := false

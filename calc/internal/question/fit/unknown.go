@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -179,7 +181,7 @@ func AddStillGrowing(d *brief.Draft) {
 func horizonOf(d *brief.Draft, specified units.Millis) units.Millis {
 	for _, a := range d.Assumed {
 		if a.Key == "horizon" {
-			chosen, _ := units.ParseMillis(a.Value) // the simulation has written it
+			chosen, _ := core.ParseAmount(conf.Horizon, a.Value) // the simulation has written it
 			return chosen
 		}
 	}

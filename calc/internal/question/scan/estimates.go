@@ -120,7 +120,7 @@ func (t *topic) exceedsSettings(r *resolver, settings []core.Pair, cache *infer.
 	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}
 	for _, p := range settings {
 		if keyset.CompactedContent.Has(p.Key) {
-			_ = measure.Input.Set(p.Key, p.Value) // readSettings has checked it
+			measure.Input.Apply(p)
 		}
 	}
 	for i := range t.partitions {
@@ -138,7 +138,7 @@ func (r *resolver) whenMeasured(t *topic, settings []core.Pair) (in core.Input) 
 	r.inv.Apply(&in, r.topics[t.Name])
 	for _, p := range settings {
 		if row, _, _ := core.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
-			_ = in.Set(p.Key, p.Value) // readSettings has checked it
+			in.Apply(p)
 		}
 	}
 	return in

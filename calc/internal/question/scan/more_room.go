@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -212,12 +213,8 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 		return w.Say("moving replica %s to %s", partition, a.result.model.dirNamed(value).name())
 	case len(o.Settings) > 1:
 		return w.Say("lowering the local retention of %s", topicList(o.Topics))
-	case strings.HasSuffix(key, ".ms"):
-		time, _ := units.ParseMillis(value) // the option has written it
-		return w.Say("setting %s of %s to %s", key, name, time)
 	}
-	size, _ := units.ParseBytes(value)
-	return w.Say("setting %s of %s to %s", key, name, size)
+	return w.Say("setting %s of %s to %s", key, name, core.Pair{Key: key, Value: value}.Parsed())
 }
 
 // enlarge returns the step that enlarges the disks. It has no text if they are large enough, or of unknown size.

@@ -83,8 +83,7 @@ func (m *model) readSettings() (problems []error) {
 			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 		}
 		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
-		var alone core.Input
-		err := alone.Set(key, p.Value)
+		alone, err := core.Pair{Key: key, Value: p.Value}.Alone()
 		_, _, known := core.SettingOf(key)
 		switch {
 		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]core.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
@@ -185,8 +184,7 @@ func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 	}
 	hasRecordSize := false
 	for _, s := range settings {
-		var alone core.Input
-		_ = alone.Set(s.Key, s.Value) // readSettings has checked it
+		alone, _ := s.Alone() // readSettings has checked it
 		switch s.Key {
 		case "topic.produce", "produce":
 			rate := alone.Value(conf.TopicProduce)

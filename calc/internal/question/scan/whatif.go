@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -63,11 +64,11 @@ const unknownDir = "no such log directory is online"
 // resize applies a what-if such as 2:/data:disk=2TiB. The used space of the volume stays the same.
 func (m *model) resize(p core.Pair) (problem, hint string) {
 	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
-	size, err := units.ParseBytes(p.Value)
+	size, isSize := core.ParseAmount(conf.Disk, p.Value)
 	switch {
 	case d == nil:
 		return unknownDir, "name it as BROKER:PATH"
-	case err != nil || size < units.MiB: // such as 500, which is in bytes
+	case !isSize || size < units.MiB: // such as 500, which is in bytes
 		return "is not the size of a disk", "specify one with a unit, such as 2TiB"
 	}
 	if m.disk == 0 && d.Total == nil { // neither disk=SIZE nor a measurement gives a capacity, so this size selects GB or GiB
@@ -197,8 +198,7 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 // addCommands adds the commands that change a topic's config. If the change could delete unknown data or an application's state, it adds
 // only a note.
 func (m *model) addCommands(c *Change, t *topic, p core.Pair) {
-	var in core.Input
-	_ = in.Set(p.Key, p.Value) // readSettings has checked it
+	in, _ := p.Alone() // readSettings has checked it
 	row, _, _ := core.SettingOf(p.Key)
 	p.Key = row.Key // a topic does not accept a broker's key, such as log.retention.hours
 	p.Value, _ = in.KafkaValue(p.Key)

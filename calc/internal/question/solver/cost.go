@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -40,7 +41,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 	} else if s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
 		storage.Disks, storage.Brokers = slices.Max(s.evaluate(a).Total()), 0
 	} else if s.ordersTotal() {
-		storage.Disks, _ = units.ParseBytes(s.totalStorage(a)) // 0 if it is too large to be a setting
+		storage.Disks, _ = s.totalSize(a)
 	} else if total, err := units.ParseBytes(s.total); err == nil {
 		storage.Disks = total
 	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
@@ -61,7 +62,7 @@ func (s *solver) addCost(r *Solution, a *attempt) {
 		if storage.LacksRemotePrice(s.billedBy) {
 			why = "Only the JSON uses this price. It is not that of the service."
 		}
-		r.Assumed = append(r.Assumed, core.Assumption{Key: "remote.price", Value: in.Get("remote.price"), Why: why})
+		r.Assumed = append(r.Assumed, core.Assumption{Key: "remote.price", Value: in.Text(conf.RemotePrice), Why: why})
 	}
 }
 

@@ -85,7 +85,7 @@ func (t *Topic) unlimited() *Finding {
 	}
 	if dir.Peak < dir.Size && t.placed().OtherTopics == 0 && t.startsAsMeasured() {
 		if t.fills == nil {
-			t.fills = new(t.FullAtRate("1MB/s"))
+			t.fills = new(t.FullAtRate(units.RateOf(1e6, units.Second)))
 		}
 		fact.Fills = *t.fills
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // Service is the result of checking topics against one service, or against all.
@@ -142,16 +141,13 @@ func explanation(v provider.Verdict) string {
 
 // Units returns the family of units that the verdicts use: that of the reserved storage, or else that of the disk.
 func (c *Service) Units() format.Units {
-	given := map[string]units.Bytes{}
-	for _, p := range c.Request.Given() {
-		given[p.Key], _ = units.ParseBytes(p.Value) // only the sizes are used
-	}
+	disk, storage := c.Request.GivenDisk(), c.Request.GivenStorage()
 	ofTopic := UnitsOfTopics(&c.Request)
 	switch {
 	case c.Account != nil && c.Account.Admits():
-		return format.UnitsOf(cmp.Or(given["storage"], given["disk"]), ofTopic)
+		return format.UnitsOf(cmp.Or(storage, disk), ofTopic)
 	case c.Request.Service.Fills:
-		return format.UnitsOf(given["disk"], ofTopic)
+		return format.UnitsOf(disk, ofTopic)
 	}
-	return format.UnitsOf(cmp.Or(given["disk"], given["storage"]), ofTopic)
+	return format.UnitsOf(cmp.Or(disk, storage), ofTopic)
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // Draft completes a draft that has the question and the limit. disk is the finding for the fullest broker's disk, which
@@ -368,7 +367,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		}
 		if c.IsUnreached != nil && c.IsUnreached(f) {
 			fix.Change = effect.Effect{}
-			limit, _ := units.ParseBytes(f.Value) // it has been compared with the partitions
+			limit, _ := core.ParseAmount(conf.RetentionBytes, f.Value) // it has been compared with the partitions
 			threshold := brief.Threshold{Limit: limit}
 			note(threshold.Caution(threshold.Words()).String())
 		}
@@ -464,6 +463,6 @@ func (c *Service) keepsTodaysRetention(f provider.Fix) bool {
 	}
 	config := before.Topics[0].Config
 	today, ok := config.Lookup(conf.RetentionMs)
-	proposed, _ := units.ParseMillis(f.Value) // the fix has been verified
+	proposed, _ := core.ParseAmount(conf.RetentionMs, f.Value) // the fix has been verified
 	return config.Has(conf.RetentionMs) && ok && 0 <= today && today <= proposed
 }
