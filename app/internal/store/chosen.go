@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -88,7 +89,7 @@ func preselectedRow(plan *view.Document) int {
 	}
 	for i, row := range plan.Topics {
 		switch {
-		case cmp.Or(ValuesOf(row).Get("cleanup.policy"), defaults("cleanup.policy")) == "compact":
+		case conf.PolicyIn(cmp.Or(ValuesOf(row).Get("cleanup.policy"), defaults("cleanup.policy"))) == conf.Compact:
 		case len(row.Today) == 0:
 			if size := roughSize(row, defaults); size > most {
 				best, most = i, size

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -172,7 +173,7 @@ func isTrue(text string) bool {
 // retention that it was measured with, and then the one to plan for, unless both are the default.
 func MissingRetention(row view.Row, defaults func(string) string) string {
 	switch own := row.Settings; {
-	case own.Get(SizeKeyOf(own)) == "" || view.HasThroughput(own) || cmp.Or(own.Get("cleanup.policy"), defaults("cleanup.policy")) == "compact":
+	case own.Get(SizeKeyOf(own)) == "" || view.HasThroughput(own) || conf.PolicyIn(cmp.Or(own.Get("cleanup.policy"), defaults("cleanup.policy"))) == conf.Compact:
 		return ""
 	case own.Get(view.MeasuredRetention) == "":
 		return view.MeasuredRetention
