@@ -37,8 +37,9 @@ const (
 	yandexKeys = "cleanup.policy compression.type delete.retention.ms file.delete.delay.ms flush.messages flush.ms max.message.bytes " +
 		"message.timestamp.type min.compaction.lag.ms min.insync.replicas preallocate retention.bytes retention.ms segment.bytes"
 	digitalOceanKeys = yandexKeys + " index.interval.bytes max.compaction.lag.ms message.format.version message.timestamp.difference.max.ms " +
-		"min.cleanable.dirty.ratio segment.index.bytes segment.jitter.ms segment.ms unclean.leader.election.enable"
-	aivenKeys = digitalOceanKeys + " local.retention.bytes local.retention.ms message.downconversion.enable remote.storage.enable"
+		"min.cleanable.dirty.ratio segment.index.bytes segment.jitter.ms segment.ms message.downconversion.enable"
+	aivenKeys = digitalOceanKeys + " local.retention.bytes local.retention.ms message.timestamp.after.max.ms message.timestamp.before.max.ms " +
+		"remote.storage.enable unclean.leader.election.enable"
 )
 
 //text:no
@@ -71,7 +72,7 @@ func (l Layout) Notation(key, value string) (name, text string, ok bool) {
 	underscores := strings.ReplaceAll(key, ".", "_")
 	switch l.Style {
 	case InTypedBlock:
-		return underscores, value, isPlain(value)
+		return strings.Replace(underscores, "downconversion", "down_conversion", 1), value, isPlain(value) // as DigitalOcean spells it
 	case InBlock:
 		return underscores, hclString(value), true
 	}
