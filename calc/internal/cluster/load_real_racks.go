@@ -37,6 +37,9 @@ func (l *loader) addReportedRacks() {
 
 // applyRealRacks puts the brokers into their real racks, if all are known. Only a different number of racks is a what-if.
 func (l *loader) applyRealRacks() {
+	if v := &l.Description.realCluster; v.today != nil {
+		v.today.AssumesRacks = !v.oneRack && !v.knowsRacksOf(l.Description.Brokers)
+	}
 	names := slices.Compact(slices.Sorted(maps.Values(l.Description.realCluster.racks)))
 	typed, _ := parseCount(valueOf(l.Use.Overrides, "racks"))
 	if len(names) == 0 || slices.Max(names) == "" || typed > 0 && typed != len(names) || !l.Description.realCluster.knowsRacksOf(l.Description.Brokers) {

@@ -35,17 +35,20 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 	c, order := b.disks(), b.canonicalOrder()
 	c.Topics = b.partitionsIn(order)
 	c.OnlyMissing = b.today.RemovesBrokers && b.today.Down != nil // as in any repair
-	dirsOf := slices.Clone(kafka.dirsOf)
-	for i, planned := range balance.Plan(c) {
-		copy(dirsOf[e.Placement.firstPartition[order[i]]:], planned)
-	}
-	l := e.Placement.newLayout(kafka.seed, dirsOf)
+	l := b.plan(c, order)
 	isOptional := !slices.ContainsFunc(e.Topics, func(t Topic) bool { return len(t.Assignment) < len(t.Profiles) })
 	for i, broker := range c.Brokers {
 		if broker.Down { // it cannot replace another lost broker either
 			l.repairs.once.Do(func() { l.repairs.prepare(e.Placement, l) })
 			l.repairs.planner.Exclude(int32(i))
 			isOptional = false
+		}
+	}
+	if isOptional && b.today.AssumesRacks && b.today.Kept == nil && !c.WithinBrokers {
+		const percent = 100
+		c.WithinBrokers = true
+		if within, peak := b.plan(c, order), e.scaledPeak(l); e.scaledPeak(within)-peak <= peak/percent {
+			l = within
 		}
 	}
 	if isOptional && e.scaledPeak(l) > e.scaledPeak(kafka) && !b.addsRacks(l) { // the planner adds up peaks, which need not coincide
@@ -82,6 +85,15 @@ func (e *Evaluation) newBalancing(kafka *layout) *balancing {
 		b.shift = 24
 	}
 	return b
+}
+
+// plan returns the layout that the planner chooses. order has the indexes of the cluster's topics.
+func (b *balancing) plan(c balance.Cluster, order []int) *layout {
+	p, dirsOf := b.evaluation.Placement, slices.Clone(b.kafka.dirsOf)
+	for i, planned := range balance.Plan(c) {
+		copy(dirsOf[p.firstPartition[order[i]]:], planned)
+	}
+	return p.newLayout(b.kafka.seed, dirsOf)
 }
 
 // disks returns the cluster without its topics.

@@ -18,6 +18,9 @@ type Today struct {
 	Free    map[DirID]units.Bytes
 	// KnowsRacks makes balancing restore the spread over the racks, up to [Cluster.UsageLimit].
 	KnowsRacks bool
+	// AssumesRacks reports that nothing shows the racks, or that there are none. No move between brokers can then be exported, so
+	// balancing plans one only if that lowers the peak.
+	AssumesRacks bool
 	// WithinBrokers allows only moves between the log directories of a broker.
 	WithinBrokers bool
 }
