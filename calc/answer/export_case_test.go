@@ -30,6 +30,8 @@ var exportedFiles = map[string]string{
 	"orders":       described("orders", "retention.ms=604800000"),
 	"clicks":       described("clicks", "retention.ms=604800000"),
 	"plain":        described("plain", ""),
+	"listed":       described("orders", "min.insync.replicas=2,retention.ms=604800000,segment.bytes=536870912"),
+	"overrides":    "Dynamic configs for topic orders are:\n",
 	"offsets":      described("__consumer_offsets", "cleanup.policy=compact"),
 	"metadata":     described("__remote_log_metadata", "retention.ms=-1"),
 	"broker":       "node.id=1\nlog.retention.hours=168\nlog.retention.check.interval.ms=600000\n",

@@ -31,6 +31,11 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	if property != "" && now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property)
 	}
+	if c.Before == nil && c.After.link != nil && format == export.KafkaConfigs { // a link has the pasted values among its settings
+		if today := c.After.in.Today(core.MetadataTopicName); today.Complete {
+			changes = slices.DeleteFunc(changes, func(p core.Pair) bool { return scenario.HasValue(today.Overrides, p) })
+		}
+	}
 	if len(changes) == 0 {
 		return nil
 	}

@@ -302,18 +302,7 @@ func (p *planExport) addMetadata() {
 
 // addUndescribed adds the change of the topics that only disk.used stands for, with a placeholder for the name.
 func (p *planExport) addUndescribed() {
-	before, after := p.resolved.source.in.UndescribedConfigs()
-	change := &TopicChange{Name: advice.PlaceholderTopic}
-	for _, key := range slices.Sorted(maps.Keys(after)) {
-		if slices.Contains(countKeys, key) {
-			continue
-		}
-		if old, isStated := before[key]; isStated {
-			change.today.Add(key, old)
-			_ = change.Before.Set(key, old) // both sides have been simulated
-		}
-		_ = change.After.Set(key, after[key])
-	}
+	change := p.resolved.undescribedChange()
 	if p.hasTemplate = change.settings() != nil; p.hasTemplate {
 		p.noteLoss(change, effect.SetIn)
 		change.Name = ""
@@ -324,20 +313,25 @@ func (p *planExport) addUndescribed() {
 
 func (p *planExport) add(t scenario.StatedTopic) {
 	answered := p.resolved.answered[t.Name]
-	own := slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
+	chosen := func() link.Pairs {
+		return slices.Concat(t.With(scenario.Typed, scenario.Solved), answered.Without(countKeys...))
+	}
+	own := func() link.Pairs {
+		return slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
+	}
 	if was, exists := p.compared.before[t.Name]; exists || p.resolved.describesToday && cluster.IsCreatedByKafka(t.Name) {
-		p.addCompared(was, t, own)
+		p.addCompared(was, t, own())
 		return
 	}
 	if today, exists := p.typedToday[t.Name]; exists {
-		p.addTyped(t, own, today)
+		p.addTyped(t, own(), today)
 		return
 	}
 	if !t.Runs {
-		p.addNew(t, own, answered.Only(countKeys...))
+		p.addNew(t, own(), answered.Only(countKeys...))
 	}
 	if t.Runs || t.Today.Complete && p.format == KafkaTopics { // a pasted topic may be planned for its own cluster or for a new one
-		p.addExisting(t, own)
+		p.addExisting(t, chosen())
 	}
 }
 
@@ -384,7 +378,8 @@ func (p *planExport) inherits(topic string, s core.Pair) bool {
 	return !isDeclared && !isTyped && slices.ContainsFunc(p.resolved.source.Inventory().Broker, isDefault)
 }
 
-// addExisting adds the difference between a running topic and its settings in the plan.
+// addExisting adds the difference between a running topic and the settings that the plan has chosen for it. A value that was only read
+// is none of those, because a command would turn an inherited value into an override.
 func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 	if t.Runs { // a count that only the sizes suggest is no change
 		own = slices.DeleteFunc(own, func(s core.Pair) bool { return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == "" })
@@ -560,8 +555,8 @@ func (p *planExport) review() {
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")
 	p.Incomplete = p.Incomplete || p.unread != nil || assigned != nil || scheduled
 	if p.hasTemplate {
-		first = append(first, "The plan has only the disk usage of the existing topics, so repeat the kafka-configs.sh command for each of them. "+
-			"Never shorten an internal or a repartition topic.")
+		first = append(first, fmt.Sprintf("The plan has only the disk usage of the existing topics, so repeat the command with %s for %s. %s",
+			advice.PlaceholderTopic, p.resolved.eachUndescribed(), neverShorten))
 		p.Incomplete = true
 	} else if p.resolved.source.in.ChangesUndescribed() {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")

@@ -52,6 +52,19 @@ func TestExportOmitsInheritedValues(t *testing.T) {
 		"  segment.bytes=1073741824 sensitive=false synonyms={DEFAULT_CONFIG:log.segment.bytes=1073741824}\n" +
 		"  cleanup.policy=compact sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:cleanup.policy=compact, DEFAULT_CONFIG:log.cleanup.policy=delete}\n")
 	text, _ := p.export(view.ExportCommand)
+	assert.Empty(t, text, "the topic has these values")
+
+	p.Set("segment.ms", "1d")
+	text, _ = p.export(view.ExportCommand)
+	assert.Contains(t, text, "--add-config segment.ms=86400000\n")
+
+	p.Reset("segment.ms")
+	p.Set("topic.name", "orders")
+	text, _ = p.export(view.ExportCommand)
+	assert.Empty(t, text, "it is still that topic")
+
+	p.Set("topic.name", "copy")
+	text, _ = p.export(view.ExportCommand)
 	assert.Contains(t, text, "--add-config cleanup.policy=compact\n")
 }
 

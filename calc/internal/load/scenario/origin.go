@@ -21,7 +21,7 @@ type Origin int
 const (
 	Assumed   Origin = iota // nobody has specified it: it is a default
 	Typed                   // by the user, also in a spreadsheet or a cluster description
-	Read                    // the files show that the topic has it today
+	Read                    // the files show that the topic has it today, as an override or not
 	Inherited               // from the brokers or the service
 	Inferred                // from the logs; only the simulation has it, and no [StatedTopic]
 	Solved                  // by the answer of a plan
@@ -47,6 +47,8 @@ func (t StatedTopic) Origin(key string) Origin {
 		return Assumed
 	case t.lists(link.Solved, key):
 		return Solved
+	case HasValue(t.Today.reported, own[0]), t.Today.Complete && t.lists(link.MaybeInherited, key): // a link has only that list
+		return Read
 	}
 	today := t.Today.Overrides.Only(key)
 	old, _ := link.Input(today).KafkaValue(key)

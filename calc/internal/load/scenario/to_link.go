@@ -99,9 +99,15 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}
 		}
+		today := s.Today(t.Name)
+		for _, p := range today.reported {
+			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && HasValue(t.Settings, p) {
+				keys[kafkaconf.OriginUnclear] = append(keys[kafkaconf.OriginUnclear], p.Key)
+			}
+		}
 		t.Origins = t.Origins.With(link.Inherited, strings.Join(keys[kafkaconf.OriginInherited], ",")).
 			With(link.MaybeInherited, strings.Join(keys[kafkaconf.OriginUnclear], ","))
-		t.Origins = t.Origins.With(link.Today, s.Today(t.Name).linkText(t.Name == main))
+		t.Origins = t.Origins.With(link.Today, today.linkText(t.Name == main))
 	}
 }
 

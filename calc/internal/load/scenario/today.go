@@ -27,7 +27,14 @@ type Today struct {
 	Brokers   link.Pairs // under the brokers' keys
 	// HasInherited reports that Overrides are from kafka-topics.sh, which also lists the values that are set on the brokers.
 	HasInherited bool
+
+	// reported are the topic's settings that no user has chosen for it, and that Overrides may lack. They are from any output of the
+	// cluster, or are broker configs with the name of a topic config, such as min.insync.replicas.
+	reported link.Pairs
 }
+
+// outputFormats are those in which a cluster reports its topics.
+var outputFormats = []kafkaconf.Format{kafkaconf.FormatTopics, kafkaconf.FormatDescribe, kafkaconf.FormatBrokerLog, snapshot.Format}
 
 // Input returns the values that are known to apply. The brokers' defaults are among them only if no unknown override can hide them.
 func (t Today) Input() core.Input {
@@ -98,6 +105,11 @@ func TodayIn(inv *inventory.Inventory) func(topic string) Today {
 			looksOverridden := link.IsTopicSetting(s.Key) && (s.Origin == kafkaconf.OriginInherited || slices.Contains(inv.Broker, s))
 			if formats[s.File] != sheet.Format && !isPast && !looksOverridden {
 				today.Add(s.Key, s.Value)
+			}
+			if looksOverridden || link.IsTopicSetting(s.Key) && slices.Contains(outputFormats, formats[s.File]) {
+				today.reported = today.reported.With(s.Key, s.Value)
+			} else if link.IsTopicSetting(s.Key) { // it replaces the brokers' value
+				today.reported = today.reported.Without(s.Key)
 			}
 		}
 		if overrides, ok := listed[name]; ok {
