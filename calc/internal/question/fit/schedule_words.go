@@ -95,6 +95,12 @@ func lossOfSettings(e effect.Effect) lossOfTopics {
 	}
 }
 
+// missingReplicas says what follows the failure of a log directory. Kafka does not replace its replicas by itself.
+func missingReplicas(w brief.Words) brief.Part {
+	return w.Say("the replicas of a failed log directory are not replaced, so they are missing from these figures. " +
+		"They can return to a new disk or to the broker's other log directories, or to other brokers by a reassignment")
+}
+
 // clusterStepInWords says what a step of a description does, and which records it deletes. loss may be nil. does is nil for a
 // [cluster.Set], which is a step of its topics.
 func clusterStepInWords(w brief.Words, c cluster.Change) (does, loss brief.Part) {
