@@ -71,6 +71,7 @@ const (
 	EarlierUsage    Kind = 20 // a replaced output shows that the log directory Subject, as BROKER:PATH, used some space
 	OfflineDir      Kind = 21 // the log directory Subject is offline, so its replicas are not listed
 	TwoMeanings     Kind = 22 // a value of the topic Subject has another meaning, which Key has as key=value
+	DeletesRecords  Kind = 23 // a command that is not applied deletes records, of the topic Subject if that is known
 	Caveat          Kind = 21 // it holds for every file of this format, so a first screen can leave it out
 )
 

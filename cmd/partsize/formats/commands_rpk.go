@@ -35,7 +35,7 @@ func (s *script) rpkCommand(words []keyAt) bool {
 	}
 	switch action := arguments[1]; {
 	case options["--dry"] != nil:
-	case action.key == "delete", options["--append"] != nil, options["--regex"] != nil:
+	case options["--append"] != nil, options["--regex"] != nil:
 		s.file.warn(kafkaconf.Incomplete, action.line, "this rpk topic %s is not applied", safe(action.key))
 	case action.key == "create", action.key == "alter-config":
 		options["--"+action.key] = []keyAt{action}

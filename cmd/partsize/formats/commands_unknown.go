@@ -1,14 +1,13 @@
 package formats
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// This file finds what a script does that only a shell could follow. Such variables become unknown, and such functions are refused.
+// This file finds what a script does that only a shell could follow. Such variables become unknown, and such functions are gaps.
 
 var (
 	// openers are the reserved words after which a command starts.
@@ -67,7 +66,7 @@ func (s *script) followBuiltins(words []keyAt) {
 	var names []string
 	switch name := words[0].key; {
 	case (name == "." || name == "source" || name == "eval") && s.function.isOpen():
-		s.refuseFunction(words[0].line)
+		s.warnOfFunction(words[0].line)
 	case name == "." || name == "source" || name == "eval":
 		names, s.sourced = slices.Collect(maps.Keys(s.variables)), true
 		for _, w := range words[1:] {
@@ -141,18 +140,21 @@ func (s *script) followFunctions(words []keyAt) []keyAt {
 	return words
 }
 
-// refuseInFunction refuses a call of a tool in a function, unless it only inspects the cluster.
-func (s *script) refuseInFunction(words []keyAt) {
-	if !s.function.isOpen() {
-		return
-	}
+// skipInFunction warns of a call of a tool in a function, unless it only inspects the cluster. It reports whether it has warned.
+func (s *script) skipInFunction(words []keyAt) bool {
 	tool := slices.IndexFunc(words, func(w keyAt) bool { return isTool(w.key) })
-	if tool >= 0 && !slices.ContainsFunc(words[tool:], func(w keyAt) bool { return slices.Contains(inspections, strings.TrimRight(w.key, `)"`)) }) {
-		s.refuseFunction(words[tool].line)
+	if !s.function.isOpen() || tool < 0 || slices.ContainsFunc(words[tool:], func(w keyAt) bool { return changesNothing(strings.TrimRight(w.key, `)"`)) }) {
+		return false
 	}
+	s.warnOfFunction(words[tool].line)
+	return true
 }
 
-func (s *script) refuseFunction(line int) {
-	s.refusal = fmt.Errorf("the function %s (line %d) is not evaluated, so the topics are unknown; use the output of kafka-topics.sh --describe instead",
-		safe(s.function.name), line)
+// changesNothing reports whether a tool with an argument leaves the topics as they are.
+func changesNothing(argument string) bool {
+	return slices.Contains(inspections, argument) || slices.Contains(otherEntities, argument) || slices.Contains(keys("acl user users"), argument)
+}
+
+func (s *script) warnOfFunction(line int) {
+	s.warnOfHidden(line, "the function %s is not evaluated, so its topics are unknown; use the output of kafka-topics.sh --describe instead", safe(s.function.name))
 }

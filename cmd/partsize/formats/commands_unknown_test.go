@@ -72,23 +72,24 @@ func TestASourcedFileIsNeverLeftOutInSilence(t *testing.T) {
 	}
 }
 
-func TestAFunctionThatChangesTopicsIsRefused(t *testing.T) {
+func TestAFunctionThatChangesTopicsIsAGap(t *testing.T) {
 	t.Parallel()
 	const create = "R=1000\nsetup\n" + createOrders + " --config retention.ms=$R\n"
 	for _, form := range []string{"setup() {\n%s\n}\n", "setup(){ %s; }\n", "function setup {\n%s\n}\n", "function setup () { %s; }\n", "setup ()\n{\n  { echo; }\n%s\n}\n"} {
 		with := func(body string) string { return summaryOf("t.sh", fmt.Sprintf(form, body)+create) }
 		for _, body := range []string{`kafka-topics.sh --create --topic "$1"`, `kafka-configs.sh "$@"`, "rpk topic create a", "docker exec k kafka-topics --create --topic b", ". ./prod.env"} {
-			assert.Regexp(t, "^error .*function setup .*kafka-topics.sh --describe", with(body), "%s with %s", form, body)
+			assert.Regexp(t, "(?s)^topic orders .*warning .*function setup .*kafka-topics.sh --describe", with(body), "%s with %s", form, body)
 		}
 		for _, body := range []string{"R=5", "read R"} {
 			assert.Contains(t, with(body), "retention.ms=$R: is unresolved", "%s with %s", form, body)
 		}
-		for _, body := range []string{`echo "$1"`, "local R=5", "until kafka-topics.sh --list; do sleep 1; done"} {
+		for _, body := range []string{`echo "$1"`, "local R=5", "until kafka-topics.sh --list; do sleep 1; done", `kafka-acls.sh --add --topic "$1"`,
+			`kafka-configs.sh --alter --user "$1" --add-config producer_byte_rate=5`, `rpk acl create --topic "$1"`} {
 			assert.Equal(t, "topic orders 3x? retention.ms=1000\n", with(body), "%s with %s", form, body)
 		}
 	}
 	inline := summaryOf("compose.yaml", composeBroker+"  init:\n    image: apache/kafka:4.0.0\n    command: [sh, -c, 'f() { kafka-topics.sh --create --topic a; }; f']\n")
-	assert.Regexp(t, "warning .*service init: the function f .*--describe", inline)
+	assert.Regexp(t, "warning .*the function f .*--describe", inline)
 	assert.Contains(t, inline, "log.retention.hours=48", "the brokers are still read")
 }
 

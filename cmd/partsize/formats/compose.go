@@ -68,13 +68,14 @@ func (f *file) compose(services *yaml.Node) {
 	if slices.ContainsFunc(all, func(c container) bool { return ruleOf(c.image).broker }) {
 		all = slices.DeleteFunc(all, func(c container) bool { return !c.isBroker(false) })
 	}
-	brokers := f.addContainers(all)
+	ofCluster := f.ofFirstCluster(all)
+	brokers := f.addContainers(ofCluster)
 	f.wholeBrokers = true
 	hasRacks := slices.ContainsFunc(brokers, func(c container) bool { return c.valueOf(rackKey) != "" })
 	definition := func(c container) *yaml.Node { return byName[strings.TrimPrefix(c.name, "service ")] }
 	isOptional := func(c container) bool { return child(definition(c), "profiles") != nil }
 	// One service may stand for the settings of a larger cluster, and profiles may select between alternatives.
-	if !hasRacks && (len(brokers) == 1 || slices.ContainsFunc(brokers, isOptional)) {
+	if !hasRacks && (len(brokers) == 1 && len(ofCluster) == len(all) || slices.ContainsFunc(brokers, isOptional)) {
 		return
 	}
 	for _, c := range brokers {

@@ -13,7 +13,7 @@ import (
 // This file passes the entrypoint and the command of a container to the reader of scripts.
 
 var (
-	changesTopics = regexp.MustCompile(`(?s)\bkafka-(?:topics|configs)\b.*--(?:create|alter)\b|\brpk\b.*\btopic\s+(?:create|alter-config|add-partitions)\b`)
+	changesTopics = regexp.MustCompile(`(?s)\bkafka-(?:topics|configs)\b.*[-\s]-(?:create|alter)\b|\brpk\b.*\btopic\s+(?:create|alter-config|add-partitions)\b|` + unreadCommands)
 	// argumentPart matches a quoted text, an escaped character, or a run of other characters. An argument consists of adjacent parts.
 	argumentPart     = regexp.MustCompile(`(?s)"(?:\\.|[^"\\])*"|'[^']*'|\\[^\s]|[^\s"'\\]+`)
 	escapedCharacter = regexp.MustCompile(`\\([\\"'$` + "`" + ` ])`)
@@ -28,7 +28,7 @@ func (f *file) composeScript(c container) bool {
 	return changesTopics.MatchString(commands) && f.topicScript(c, f.interpolated(c, commands, line), line)
 }
 
-// topicScript reads the commands that the shell of a container gets. It reports whether they create or alter topics.
+// topicScript reads the commands that the shell of a container gets. It reports whether they change topics or records.
 func (f *file) topicScript(c container, commands string, line int) bool {
 	s := f.newScript()
 	s.topicsOnly = true
@@ -42,12 +42,10 @@ func (f *file) topicScript(c container, commands string, line int) bool {
 	}
 	// A loop or an unset variable leaves a warning. It must not make the brokers of the file unusable.
 	unresolved := len(f.doc.Unresolved)
-	err := s.read(commands, line)
+	s.read(commands, line)
 	f.doc.Unresolved = f.doc.Unresolved[:unresolved]
-	if err != nil {
-		f.warn(kafkaconf.Incomplete, line, "%s: %v", safe(c.name), err)
-	}
-	return s.declared != nil || err != nil
+	f.doc.Supporting = f.doc.Supporting || s.hasGap && f.set.sources > 1
+	return s.declared != nil || s.hasGap
 }
 
 // interpolated replaces the variables in a command as Compose does, which passes $$ to the shell as $.

@@ -47,11 +47,18 @@ type imageRule struct {
 	confluent bool   // the tag is a version of Confluent Platform
 	strimzi   bool   // the tag starts with the operator's version
 	logDir    string // the default of log.dirs, if the image has a fixed one
+	// setsLogDirs reports that the image always sets log.dirs, so that Kafka ignores log.dir.
+	setsLogDirs bool
+	// volume is the VOLUME that the image declares for data. Unless something is mounted exactly there, it is on the node's disk.
+	volume string
 }
 
 var apacheImages = regexp.MustCompile(`(?:^|/)apache/kafka(?:-native)?$`)
 
-var confluentImages = keys("cp-kafka cp-server cp-enterprise-kafka confluent-local")
+var confluentImages = keys("cp-kafka cp-server cp-enterprise-kafka")
+
+// dataVolume is the VOLUME for data in the Dockerfiles of apache/kafka and confluentinc/kafka-images.
+const dataVolume = "/var/lib/kafka/data"
 
 // foreignBrokers matches the programs that speak Kafka's protocol, and read no KAFKA_ variable.
 var foreignBrokers = regexp.MustCompile(`redpanda|warpstream|bufstream|tansu|pulsar|eventhubs`)
@@ -65,13 +72,19 @@ func ruleOf(image string) imageRule {
 	name := repository[strings.LastIndexByte(repository, '/')+1:]
 	switch {
 	case strings.Contains(repository, "bitnami") && (name == "kafka" || name == "bitnami-kafka"):
-		return imageRule{broker: true, cfg: true, bitnami: true, logDir: "/bitnami/kafka/data"}
+		return imageRule{broker: true, cfg: true, bitnami: true, logDir: "/bitnami/kafka/data", setsLogDirs: true}
+	case name == "confluent-local":
+		return imageRule{broker: true, plain: true, confluent: true, logDir: "/tmp/kraft-combined-logs", setsLogDirs: true, volume: dataVolume}
 	case slices.Contains(confluentImages, name):
-		return imageRule{broker: true, plain: true, confluent: true, logDir: "/var/lib/kafka/data"}
-	case apacheImages.MatchString(repository):
-		return imageRule{broker: true, plain: true, logDir: "/tmp/kafka-logs"} // any variable replaces the image's server.properties
+		return imageRule{broker: true, plain: true, confluent: true, logDir: dataVolume, setsLogDirs: true, volume: dataVolume}
+	case apacheImages.MatchString(repository): // any variable replaces the image's server.properties
+		rule := imageRule{broker: true, plain: true, logDir: "/tmp/kafka-logs"}
+		if name != "kafka-native" {
+			rule.volume = dataVolume
+		}
+		return rule
 	case strings.HasSuffix(repository, "wurstmeister/kafka"):
-		return imageRule{broker: true, plain: true, topics: true, logDir: "/kafka"}
+		return imageRule{broker: true, plain: true, topics: true, logDir: "/kafka", setsLogDirs: true}
 	case strings.HasSuffix(repository, "strimzi/kafka"): // configured with --override only
 		return imageRule{broker: true, strimzi: true}
 	case foreignBrokers.MatchString(name) && !otherComponent.MatchString(name):

@@ -173,7 +173,7 @@ func (f *file) readEnvironment() {
 	}
 	if len(started) > 1 {
 		f.wholeBrokers = true
-		f.addContainers(started)
+		f.addContainers(f.ofFirstCluster(started))
 	} else if settings, isBroker := f.containerSettings(c); isBroker {
 		f.addBroker("", settings)
 	}

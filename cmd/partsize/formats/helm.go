@@ -240,6 +240,7 @@ func (c *chart) variableSettings(levels []*yaml.Node) []kafkaconf.Setting {
 func (f *file) chartReferences(values *yaml.Node) {
 	for _, key := range keys("existingConfigmap existingSecretConfig extraEnvVarsCM extraEnvVarsSecret") {
 		n := child(values, key)
+		f.set.usedMaps[text(n)] = true
 		switch _, present := f.set.objects[objectKey{"ConfigMap", text(n)}]; {
 		case text(n) == "" || present:
 		case key == "existingConfigmap":
@@ -371,5 +372,25 @@ func (f *file) declaredTopics(values *yaml.Node, ofBroker bool) {
 	topics := child(values, "topics")
 	if isList(topics) && (ofBroker || slices.ContainsFunc(items(topics), anyTopic.describes)) || isMap(topics) && f.topics == nil {
 		f.topicList(topics, anyTopic, nil, nil)
+	}
+	if topics != nil && f.topics != nil {
+		f.withTopics = append(f.withTopics, values)
+	}
+}
+
+// warnOfUnusedVolumes warns of a volume beside a list of topics, unless other input has the brokers' volumes, or it is another program's.
+func (f *file) warnOfUnusedVolumes() {
+	for _, values := range f.withTopics {
+		image := cmp.Or(text(child(values, "image")), text(child(values, "image", "repository")))
+		for _, key := range keys("storage persistence") {
+			size := child(values, key, "size")
+			if size == nil || f.used[size] || f.isChart || isOff(child(values, key, "enabled")) || image != "" && !isKafkaChart(baseName(image)) {
+				continue
+			}
+			if _, isKnown := f.set.pools().SmallestVolume(); !isKnown {
+				f.warn(kafkaconf.NoCapacity, size.Line, "%s.size: %s is not applied, because the file does not show that it is a broker's volume; set brokers and disk, or %s",
+					key, safe(text(size)), renderChart)
+			}
+		}
 	}
 }

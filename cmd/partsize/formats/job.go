@@ -19,18 +19,15 @@ func (f *file) job(root, pod *yaml.Node) {
 		if f.provisioningScript(n) {
 			continue
 		}
-		commands, line := scriptOf(container{command: []*yaml.Node{child(n, "command"), child(n, "args")}}.arguments())
-		if !changesTopics.MatchString(commands) {
+		arguments := container{command: []*yaml.Node{child(n, "command"), child(n, "args")}}.arguments()
+		if commands, _ := scriptOf(arguments); !changesTopics.MatchString(commands) {
 			continue
 		}
 		c, _ := f.podContainer(root, n) // the variables of a missing source stay unresolved
-		commands = kubernetesReference.ReplaceAllStringFunc(commands, func(ref string) string {
-			if name := strings.Trim(ref, "$()"); slices.ContainsFunc(c.variables, func(v variable) bool { return v.name == name }) {
-				return "${" + name + "}"
-			}
-			return ref // Kubernetes leaves it to the shell
-		})
-		if f.topicScript(c, commands, line) {
+		for i := range arguments {
+			arguments[i].key = f.withReferences(arguments[i].key, c.variables)
+		}
+		if commands, line := scriptOf(arguments); f.topicScript(c, commands, line) {
 			f.use(c.command[0])
 			f.use(c.command[1])
 		}

@@ -42,6 +42,11 @@ func (f *file) index(root *yaml.Node) {
 		}
 	case kind == "ConfigMap", kind == "PersistentVolumeClaim":
 		f.set.objects[objectKey{kind, nameOf(root)}] = object{root, f}
+	case kind == "StorageClass":
+		f.set.objects[objectKey{kind, nameOf(root)}] = object{root, f}
+		if text(child(root, "metadata", "annotations", "storageclass.kubernetes.io/is-default-class")) == "true" {
+			f.set.objects[objectKey{kind, ""}] = object{root, f}
+		}
 	case kind == "KafkaNodePool":
 		cluster := owningCluster(root)
 		if f.set.nodePools[cluster.name] = true; cluster.name != "" {
@@ -206,7 +211,7 @@ func (f *file) confluentKafka(root *yaml.Node) {
 	}
 	f.addBroker(name, f.settings("", "configOverrides.server", child(spec, "configOverrides", "server"), kafkaSpelling))
 	brokers := f.number(kafkaconf.NoBrokers, "replicas", child(spec, "replicas"))
-	f.addPods(name, brokers, f.volume(child(spec, "dataVolumeCapacity"), nil), child(spec, "podTemplate"), root.Line)
+	f.addPods(name, brokers, f.claim(child(spec, "dataVolumeCapacity"), nil, child(spec, "storageClass", "name")), child(spec, "podTemplate"), root.Line)
 	assignment := child(spec, "rackAssignment")
 	if labels := child(assignment, "nodeLabels"); hasEntries(labels) {
 		f.addDynamicRack(labels.Line, strings.Split(joined(labels), ",")...)
@@ -255,7 +260,7 @@ func (f *file) koperatorVolumes(own, group *yaml.Node) (volumes []inventory.Volu
 			if path := text(child(s, "mountPath")); !mounted[path] {
 				mounted[path] = true
 				size := cmp.Or(child(s, "pvcSpec", "resources", "requests", "storage"), child(s, "emptyDir", "sizeLimit"))
-				volumes = append(volumes, f.volume(size, nil)...)
+				volumes = append(volumes, f.claim(size, nil, child(s, "pvcSpec", "storageClassName"))...)
 			}
 		}
 	}

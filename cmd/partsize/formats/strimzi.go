@@ -102,7 +102,14 @@ func (f *file) strimziRack(kafka *yaml.Node) {
 // strimziStorage reads one volume, or several of type jbod.
 func (f *file) strimziStorage(storage *yaml.Node) (volumes []inventory.Volume) {
 	for _, v := range append([]*yaml.Node{storage}, items(child(storage, "volumes"))...) {
-		volumes = append(volumes, f.volume(firstChild(v, "size", "sizeLimit"), child(v, "id"))...)
+		switch size, limit := child(v, "size"), child(v, "sizeLimit"); {
+		case text(child(v, "type")) != "ephemeral":
+			volumes = append(volumes, f.claim(cmp.Or(size, limit), child(v, "id"), child(v, "class"))...)
+		case size != nil && limit == nil:
+			f.warn(kafkaconf.NoCapacity, f.use(size).Line, "size: %s is not applied; an ephemeral volume has what is free on its node, up to its sizeLimit", safe(text(size)))
+		default:
+			volumes = append(volumes, f.volume(limit, child(v, "id"))...)
+		}
 	}
 	return volumes
 }

@@ -2,6 +2,7 @@ package formats
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -38,16 +39,19 @@ func (f *file) isOnlyCluster(address string, line int) bool {
 	if f.set.terraform == nil {
 		f.set.terraform = newTerraformSet() // for a plan or a state
 	}
-	t, unique := f.set.terraform, f.scope()+address
+	t, unique, caller, advice := f.set.terraform, f.scope()+address, "", ""
+	if call := f.origin(line); f.module != nil && f.module.depth > 0 { // each environment may call the same module
+		caller, advice = fmt.Sprintf(" of the call in %s:%d", call.File, call.Line), "; to read another, pass only the files of its call and of the module"
+	}
 	if t.cluster == "" && f.set.clusters.selected.name == "" && (len(t.withTopics) == 0 || t.withTopics[unique]) {
-		t.cluster, t.clusterName = unique, address
-		if len(t.directories) > 1 {
+		t.cluster, t.clusterName = unique, address+caller
+		if len(t.directories) > 1 && caller == "" {
 			t.clusterName += " in " + f.Name
 		}
 	}
 	if t.otherClusters[unique] = t.cluster != unique; t.cluster != unique {
 		selected := cmp.Or(safe(t.clusterName), f.set.clusters.selected.String(), "the one with topics")
-		f.warnOfKind(kafkaconf.OtherCluster, safe(address), line, "%s is not applied; only one cluster (%s) is read", safe(address), selected)
+		f.warnOfKind(kafkaconf.OtherCluster, safe(address), line, "%s is not applied; only one cluster (%s) is read%s", safe(address+caller), selected, advice)
 		f.supportsOthers()
 	}
 	return t.cluster == unique

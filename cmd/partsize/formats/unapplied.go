@@ -117,6 +117,9 @@ func storageKeysIn(text string, firstLine int) (keys []keyAt) {
 		if strings.Contains(line, "kafka-topics") && strings.Contains(text[:min(len(text), 1<<16)], "--create") {
 			keys = append(keys, keyAt{"kafka-topics --create", number})
 		}
+		if name := unreadCommandName(line); name != "" {
+			keys = append(keys, keyAt{name, number})
+		}
 		if !strings.ContainsAny(line, "=:") {
 			continue
 		}

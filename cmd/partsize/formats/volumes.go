@@ -15,9 +15,10 @@ import (
 
 // podVolume is a volume of a pod whose size the files show.
 type podVolume struct {
-	name string
-	size *yaml.Node
-	line int // in the pod's file
+	name  string
+	size  *yaml.Node
+	class *yaml.Node // the name of its storage class, or nil
+	line  int        // in the pod's file
 }
 
 // mount is an entry of a container's volumeMounts.
@@ -28,17 +29,18 @@ func (f *file) sizedVolumes(spec, pod *yaml.Node) (all []podVolume) {
 	request := []string{"spec", "resources", "requests", "storage"}
 	for _, claim := range items(child(spec, "volumeClaimTemplates")) {
 		if size := child(claim, request...); size != nil {
-			all = append(all, podVolume{nameOf(claim), size, size.Line})
+			all = append(all, podVolume{nameOf(claim), size, child(claim, "spec", "storageClassName"), size.Line})
 		}
 	}
 	for _, v := range items(child(pod, "volumes")) {
 		size := child(child(v, "ephemeral", "volumeClaimTemplate"), request...)
 		claim := objectKey{"PersistentVolumeClaim", text(child(v, "persistentVolumeClaim", "claimName"))}
+		class := child(v, "ephemeral", "volumeClaimTemplate", "spec", "storageClassName")
 		if o, ok := f.set.objects[claim]; ok {
-			size = o.referenced(f, request...)
+			size, class = o.referenced(f, request...), child(o.root, "spec", "storageClassName")
 		}
 		if size != nil {
-			all = append(all, podVolume{text(child(v, "name")), size, v.Line})
+			all = append(all, podVolume{text(child(v, "name")), size, class, v.Line})
 		}
 	}
 	return all
@@ -56,18 +58,19 @@ func (f *file) dataVolumes(spec, pod, n *yaml.Node, c container) (volumes []inve
 		mounts = append(mounts, mount{text(child(m, "name")), text(child(m, "mountPath"))})
 	}
 	dirs, isSet := f.logDirs(pod, c)
-	defaultDir := ruleOf(c.image).logDir
+	rule := ruleOf(c.image)
+	defaultDir := rule.logDir
 	hasPaths := !slices.ContainsFunc(mounts, func(m mount) bool { return m.path == "" })
 	switch {
 	case dirs != nil && hasPaths && (len(mounts) > 0 || defaultDir != ""):
-		sized = f.volumesWithDirs(sized, mounts, dirs, "the log directory", n.Line)
+		sized = f.volumesWithDirs(sized, mounts, rule.volume, dirs, "the log directory", n.Line)
 	case !isSet && hasPaths && defaultDir != "" && !f.doc.PartialBroker: // otherwise a missing file may set log.dirs
-		sized = f.volumesWithDirs(sized, mounts, []string{defaultDir}, "the image's default log directory", n.Line)
+		sized = f.volumesWithDirs(sized, mounts, rule.volume, []string{defaultDir}, "the image's default log directory", n.Line)
 	default:
 		sized = f.likelyDataVolumes(sized, mounts, defaultDir, max(1, len(dirs)), n.Line)
 	}
 	for _, s := range sized {
-		for _, v := range f.volume(s.size, nil) {
+		for _, v := range f.claim(s.size, nil, s.class) {
 			v.Line = int64(s.line)
 			volumes = append(volumes, v)
 		}
@@ -75,9 +78,18 @@ func (f *file) dataVolumes(spec, pod, n *yaml.Node, c container) (volumes []inve
 	return volumes
 }
 
+// claim is [file.volume] for a claim of a storage class. If class is nil, that is the default class.
+func (f *file) claim(size, id, class *yaml.Node) []inventory.Volume {
+	volumes := f.volume(size, id)
+	if o, ok := f.set.objects[objectKey{"StorageClass", text(class)}]; ok && volumes != nil && (class == nil || text(class) != "") {
+		volumes[0].Fixed = literal(o.referenced(f, "allowVolumeExpansion")) == "false" || child(o.root, "allowVolumeExpansion") == nil
+	}
+	return volumes
+}
+
 // volumesWithDirs returns the volume of each log directory, each once. It returns none if a directory is on another volume.
-// noun names such a directory.
-func (f *file) volumesWithDirs(sized []podVolume, mounts []mount, dirs []string, noun string, line int) (found []podVolume) {
+// ofImage is the path of the image's own volume, or "". noun names such a directory.
+func (f *file) volumesWithDirs(sized []podVolume, mounts []mount, ofImage string, dirs []string, noun string, line int) (found []podVolume) {
 	for _, dir := range dirs {
 		name := volumeAt(mounts, dir)
 		i := slices.IndexFunc(sized, func(v podVolume) bool { return v.name == name })
@@ -85,6 +97,10 @@ func (f *file) volumesWithDirs(sized []podVolume, mounts []mount, dirs []string,
 		case len(sized) == 0:
 		case i < 0:
 			f.warn(kafkaconf.NoCapacity, line, "the volume sizes are not applied; %s %s is not on a volume claim in the files", noun, safe(dir))
+			return nil
+		case ofImage != "" && volumeAt(append(slices.Clip(mounts), mount{path: ofImage}), dir) != name:
+			f.warn(kafkaconf.NoCapacity, line, "the volume sizes are not applied; %s %s is on the image's own volume, which is lost with the pod; mount %s at %s",
+				noun, safe(dir), safe(name), ofImage)
 			return nil
 		case !slices.Contains(found, sized[i]):
 			found = append(found, sized[i])
@@ -131,7 +147,11 @@ func volumeAt(mounts []mount, dir string) (volume string) {
 // depend on a variable, as in /data/$(POD_NAME). isSet is false if the files set none.
 func (f *file) logDirs(pod *yaml.Node, c container) (dirs []string, isSet bool) {
 	mounted := f.mountedProperties(pod)
-	value := cmp.Or(c.valueOf("log.dirs"), mounted["log.dirs"], c.valueOf("log.dir"), mounted["log.dir"])
+	single := c.valueOf("log.dir")
+	if ruleOf(c.image).setsLogDirs {
+		single = ""
+	}
+	value := cmp.Or(c.valueOf("log.dirs"), mounted["log.dirs"], single, mounted["log.dir"])
 	for dir := range strings.SplitSeq(value, ",") {
 		if dir = strings.TrimSpace(dir); dir == "" {
 			continue

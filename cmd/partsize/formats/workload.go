@@ -14,6 +14,11 @@ import (
 // workload reads the Kafka containers of a pod template.
 func (f *file) workload(root, pod *yaml.Node) {
 	spec := child(root, "spec")
+	for _, v := range items(child(pod, "volumes")) { // an unknown image may be a broker, if it mounts a broker's settings
+		for _, source := range append([]*yaml.Node{v}, items(child(v, "projected", "sources"))...) {
+			f.set.usedMaps[text(child(source, "configMap", "name"))] = true
+		}
+	}
 	for _, n := range items(child(pod, "containers")) {
 		c, missing := f.podContainer(root, n)
 		if !c.isBroker(true) {
@@ -21,6 +26,10 @@ func (f *file) workload(root, pod *yaml.Node) {
 		}
 		if c.valueOf("process.roles") == "" && f.mountsControllerConfig(pod) {
 			c.skipAsController()
+			continue
+		}
+		if first := cmp.Or(f.set.firstBroker.name, c.name); first != c.name && c.isInOtherCluster(f.set.firstBroker) {
+			f.skipOtherCluster(c, f.set.firstBroker)
 			continue
 		}
 		for _, m := range missing {
@@ -32,10 +41,23 @@ func (f *file) workload(root, pod *yaml.Node) {
 				f.addBroker(c.name, settings)
 				f.requireServerProperties(pod, n)
 			}
+			if f.set.workloads == nil {
+				f.set.firstBroker = c
+			}
+			f.useEnvSources(pod, n)
 			f.findRackScript(pod)
 			f.set.workloads = append(f.set.workloads, objectKey{kindOf(root), nameOf(root)})
 			brokers := f.number(kafkaconf.NoBrokers, "replicas", child(spec, "replicas"))
 			f.addPods(nameOf(root), brokers, f.dataVolumes(spec, pod, n, c), pod, root.Line)
+		}
+	}
+}
+
+// useEnvSources records the ConfigMaps whose entries reach the broker's container n, or the containers that prepare it.
+func (f *file) useEnvSources(pod, n *yaml.Node) {
+	for _, c := range append([]*yaml.Node{n}, items(child(pod, "initContainers"))...) {
+		for _, from := range items(child(c, "envFrom")) {
+			f.set.usedMaps[text(child(from, "configMapRef", "name"))] = true
 		}
 	}
 }
@@ -53,8 +75,36 @@ func (f *file) podContainer(root, n *yaml.Node) (c container, missing []keyAt) {
 			missing = append(missing, keyAt{name, ref.Line})
 		}
 	}
-	c.variables = append(c.variables, f.variablesOf(child(n, "env"))...)
+	for _, v := range f.variablesOf(child(n, "env")) {
+		if !v.external && child(v.node, "valueFrom") == nil {
+			v.value = f.withReferences(v.value, c.variables)
+		}
+		c.variables = append(c.variables, v)
+	}
 	return c, missing
+}
+
+var referenceOrEscape = regexp.MustCompile(`\$\$|` + kubernetesReference.String())
+
+// withReferences replaces $(NAME) as Kubernetes does, before any shell runs. It leaves a reference whose value the files do not show.
+func (f *file) withReferences(value string, variables []variable) string {
+	budget := 1 << 16 // for what the references add
+	return referenceOrEscape.ReplaceAllStringFunc(value, func(ref string) string {
+		if ref == "$$" {
+			return "$"
+		}
+		for _, v := range slices.Backward(variables) {
+			if "$("+v.name+")" != ref {
+				continue
+			}
+			if budget -= len(v.value); v.external || budget < 0 {
+				break
+			}
+			v.markUsed(f)
+			return v.value
+		}
+		return ref
+	})
 }
 
 // mountsConfig reports whether a pod mounts a ConfigMap, which may hold its server.properties. It warns of those that are
@@ -127,7 +177,8 @@ func (o object) variables(by *file, prefix string, line int) []variable {
 
 var brokerFile = regexp.MustCompile(`(?i)^(?:.*[._-])?(?:server|broker|kafka)(?:[._-]?\d+|[._-](?:custom|extra|overrides?))?\.(?:properties|config|conf)(?:\.\w+)?$`)
 
-// configMap reads a ConfigMap that contains server.properties, broker settings, or variables that no container used.
+// configMap reads a ConfigMap that contains server.properties, broker settings, or variables that no container used. Beside the
+// workload of a broker, it counts only if it is used.
 func (f *file) configMap(root *yaml.Node) {
 	data := child(root, "data")
 	if data == nil || f.used[data] || strings.Contains(apiGroup(root), "jikkou.io") {
@@ -150,6 +201,12 @@ func (f *file) configMap(root *yaml.Node) {
 	}
 	c := container{name: nameOf(root), line: root.Line}
 	c.variables = slices.DeleteFunc(f.variablesOf(data), func(v variable) bool { return f.used[v.node] })
+	if len(f.set.workloads) > 0 && !f.set.usedMaps[nameOf(root)] {
+		if settings != nil || numbered != nil || c.setsStorage() && c.valueOf("process.roles") != "controller" {
+			f.skipConfigMap(root, c)
+		}
+		return
+	}
 	if c.setsStorage() {
 		fromVariables, _ := f.containerSettings(c)
 		settings = append(settings, fromVariables...)
@@ -160,6 +217,16 @@ func (f *file) configMap(root *yaml.Node) {
 	if settings != nil && numbered == nil {
 		f.addBroker("ConfigMap "+nameOf(root), settings)
 	}
+}
+
+// skipConfigMap warns that no broker gets the settings of a ConfigMap. c has its variables.
+func (f *file) skipConfigMap(root *yaml.Node, c container) {
+	for _, v := range c.variables {
+		f.useText(v.name)
+	}
+	f.warn(kafkaconf.Harmless, root.Line, "the settings in ConfigMap %s are not applied, because no broker uses them; add it to envFrom or to the volumes of %s",
+		safe(nameOf(root)), safe(f.set.firstBroker.name))
+	f.supportsOthers()
 }
 
 // numberedFile matches the configuration file of one of several brokers, such as server-1.properties.

@@ -73,7 +73,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	planned, stale := paired.takePlan(before, after)
 	resources := paired.changes()
 	c := &Change{
-		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources)),
+		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources), after.keepFixedVolumes(before)),
 		Undeclared: len(after.running) == 0 && !turnsOff(paired.now, "auto.create.topics.enable"),
 		Rebalances: slices.ContainsFunc(paired.now, func(r inventory.Resource) bool { return r.Rebalances }),
 		Resumed:    resumedTopics(paired),
@@ -123,7 +123,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	oneSided, twoSided := splitNotices(before.noticesOf(c.Before), after.noticesOf(c.After))
 	// A gap that names a field says more than one about its file.
 	unnamed := without(s.GapsOf(oneSided, scenario.Plan{}), func(g gap.Gap) bool {
-		return slices.ContainsFunc(unread, func(named gap.Gap) bool { return scenario.BaseName(named.Of) == scenario.BaseName(g.Of) })
+		return !g.Loses && slices.ContainsFunc(unread, func(named gap.Gap) bool { return scenario.BaseName(named.Of) == scenario.BaseName(g.Of) })
 	})
 	c.Gaps = slices.Concat(stale, unread, ignored, overridden, lost, unnamed, reducedAutoscaling(c.Before, c.After))
 	if planned == nil {

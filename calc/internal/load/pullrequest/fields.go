@@ -130,6 +130,7 @@ func unaccounted(changes []*resourceChange) (gaps []gap.Gap) {
 				Missing: fmt.Sprintf("the records of %s, which are lost when it is removed or renamed", shown(r.Address)),
 				Of:      r.File,
 				Next:    gap.Advise("its old name, or a copy of its topics"),
+				Loses:   true,
 			})
 		case r.Role != "" && (c.old == nil || c.now == nil):
 		default:

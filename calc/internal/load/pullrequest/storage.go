@@ -53,6 +53,29 @@ func (s *side) refuseStorage(before *side, changes []*resourceChange) (departure
 	return departures
 }
 
+// keepFixedVolumes gives each volume that grows its old size, if its storage class does not allow that.
+//
+// Source: PvcReconciler of Strimzi, which only warns. Kubernetes rejects the change of such a claim.
+func (s *side) keepFixedVolumes(before *side) (departures []Departure) {
+	for _, old := range before.scenario.Input.Inventory.Pools {
+		now := poolNamed(s.scenario.Input.Inventory.Pools, old.Name)
+		if now == nil {
+			continue
+		}
+		written := now.Volumes
+		now.Volumes = slices.Clone(written)
+		for k := range old.Volumes {
+			if v := sameVolume(now, &old, k); v != nil && v.Fixed {
+				v.Bytes = min(v.Bytes, old.Volumes[k].Bytes)
+			}
+		}
+		if !slices.Equal(now.Volumes, written) {
+			departures = append(departures, Departure{Outcome: CannotGrow, Pool: now.Name})
+		}
+	}
+	return departures
+}
+
 // keepIgnored gives the pools their old brokers and volumes if the tool ignores a change of them, or is paused. A change of
 // the brokers' settings that it may ignore is a gap.
 func (s *side) keepIgnored(before *side, resources []inventory.Resource) (departures []Departure, gaps []gap.Gap) {
@@ -174,11 +197,15 @@ func lostStorage(before, after *inventory.Inventory, oldResources []inventory.Re
 		add := func(missing string, next gap.Next) {
 			gaps = append(gaps, gap.Gap{Missing: fmt.Sprintf(missing, textfmt.Shown(old.Name)), Of: old.Name, Next: next})
 		}
+		lose := func(missing string, next gap.Next) {
+			add(missing, next)
+			gaps[len(gaps)-1].Loses = true
+		}
 		inKubernetes := old.Volumes != nil && !slices.Contains([]string{".tf", ".json"}, path.Ext(old.File))
 		switch {
 		case now == nil && !inKubernetes: // see unaccounted
 		case now == nil && slices.ContainsFunc(after.Pools, isNew):
-			add("the replicas of the pool %s, which are lost when a new pool replaces it", gap.Advise("a reassignment while both pools exist"))
+			lose("the replicas of the pool %s, which are lost when a new pool replaces it", gap.Advise("a reassignment while both pools exist"))
 		case now == nil:
 			if !brokersAreEmpty {
 				add("the replicas of the pool %s, which is removed", moveFirst)
@@ -186,7 +213,7 @@ func lostStorage(before, after *inventory.Inventory, oldResources []inventory.Re
 		case (old.Volumes == nil) != (now.Volumes == nil), (old.Brokers == 0) != (now.Brokers == 0):
 			add("the size of the pool %s, which only one side specifies", NextStep(""))
 		case lacksVolume(now, old) && lacksVolume(old, now):
-			add("the replicas on a volume of the pool %s, which are lost when it gets another ID", gap.Advise("a reassignment while both volumes exist"))
+			lose("the replicas on a volume of the pool %s, which are lost when it gets another ID", gap.Advise("a reassignment while both volumes exist"))
 		case lacksVolume(now, old) && !reassigned:
 			add("the replicas on the volume that the pool %s loses", moveFirst)
 		case now.Brokers < old.Brokers && !brokersAreEmpty:

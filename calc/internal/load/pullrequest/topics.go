@@ -44,6 +44,7 @@ const (
 	PartitionsRefused                // Strimzi keeps the number of partitions
 	NameRefused                      // Strimzi keeps the topic, and does not create the one with the new name
 	StorageRefused                   // the tool keeps the volumes of a pool as they are
+	CannotGrow                       // the storage class of a volume allows no expansion
 	CannotShrink                     // a volume keeps its size
 	ReplicasStay                     // Strimzi changes no replication factor without Cruise Control; no saving is counted
 	MayReplace                       // the tool is not known to change the replication factor in place

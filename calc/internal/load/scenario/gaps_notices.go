@@ -171,6 +171,8 @@ func gapOf(n inventory.Notice) gap.Gap {
 	case kafkaconf.UnusedNumbers:
 		g.Missing = fmt.Sprintf("the meaning of the numbers under %s", n.Subject)
 		g.Of = n.File
+	case kafkaconf.DeletesRecords:
+		g.Missing, g.Of, g.Loses = fmt.Sprintf("the effect of a command in %s that deletes records", file), n.File, true
 	case kafkaconf.UnreadFile:
 		g.Missing = fmt.Sprintf("%s, which was not read", BaseName(n.Subject))
 	}

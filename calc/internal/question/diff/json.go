@@ -59,7 +59,7 @@ var outcomeNames = map[pullrequest.Outcome]string{
 	pullrequest.CannotShrink: "cannot_shrink", pullrequest.ReplicasStay: "needs_reassignment", pullrequest.Unaltered: "not_altered",
 	pullrequest.NameReplaced: "name_replaced", pullrequest.TieringRefused: "tiering_refused",
 	pullrequest.Replaced: "replaced", pullrequest.Rejected: "rejected", pullrequest.MayReplace: "may_be_replaced", pullrequest.ConfigsStay: "configs_may_stay",
-	pullrequest.Ignored: "ignored", pullrequest.Retained: "retained",
+	pullrequest.CannotGrow: "cannot_grow", pullrequest.Ignored: "ignored", pullrequest.Retained: "retained",
 }
 
 type diskJSON struct {

@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
@@ -99,7 +100,8 @@ func (r *Result) defaultsLoss() string {
 // deletesRecords reports whether the change deletes a topic, or records that a topic keeps today, or whether a setting may hide that.
 func (r *Result) deletesRecords() bool {
 	return r.some(func(t *Topic) bool { return t.after == nil || t.loss() != "" }) || r.defaultsLoss() != "" || r.steps.Losses(r.words()) != nil ||
-		r.change.HidesCut || slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() })
+		r.change.HidesCut || slices.ContainsFunc(r.Departures, func(d pullrequest.Departure) bool { return d.Outcome.Destroys() }) ||
+		slices.ContainsFunc(r.change.Gaps, func(g gap.Gap) bool { return g.Loses })
 }
 
 // lostRecords says which records the change deletes, or returns "".

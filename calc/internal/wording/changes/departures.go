@@ -35,6 +35,8 @@ var wordings = map[pullrequest.Outcome]wording{
 	pullrequest.NameRefused: {"Strimzi rejects another topicName for %[1]s", "%[2]s stays. Declare %[4]s in a new resource"},
 	pullrequest.StorageRefused: {"Strimzi ignores all storage changes of the pool %[2]s, because %[5]s changes",
 		"the figures are for the old volumes of %[2]s. Add a pool or a volume, and move the replicas to it"},
+	pullrequest.CannotGrow: {"a volume of the pool %[2]s cannot grow, because its storage class does not allow that",
+		"the figures are for the old size in %[2]s. Set allowVolumeExpansion: true if the driver supports it, or add a pool or a volume"},
 	pullrequest.CannotShrink: {"a volume of the pool %[2]s cannot shrink",
 		"the smaller size needs new brokers or volumes. The figures are for that size, and without any other change to the storage of %[2]s"},
 	pullrequest.ReplicasStay: {"another replication factor for %[1]s needs Cruise Control or a reassignment",
