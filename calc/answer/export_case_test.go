@@ -206,6 +206,12 @@ func exportOf(ctx context.Context, line string) (e answer.Exported, err error) {
 		var m answer.Moves
 		m, err = change.Moves(ctx)
 		e.Output = m.Output
+		if m.RunsSteps {
+			for i, step := range m.Steps {
+				m.Steps[i].Code = commandsOfStep(m, step)
+			}
+			m.Script = ""
+		}
 		e.Text += m.Script + m.Instructions()
 	default:
 		e, err = change.Export(ctx, cmp.Or(export.Format(format), export.KafkaConfigs))

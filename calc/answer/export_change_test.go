@@ -3,6 +3,7 @@ package answer_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -60,6 +61,52 @@ type bothExports struct {
 	moves  answer.Moves
 }
 
+var (
+	scriptStep = regexp.MustCompile(`(?s)\nstep_(\w+)\(\) \{(.*?)\n\}`)
+	scriptLine = regexp.MustCompile(`(?m)(?:^ |&&) (change|create|add_partitions) (\S+) ([^#&|\n]*)`)
+)
+
+// commandsOf returns what a step of a script sets, as plain commands. The step "" stands for all. A text that is no script stays as it is.
+func commandsOf(script, step string) (commands string) {
+	if !strings.HasPrefix(script, "#!") {
+		return script
+	}
+	for _, s := range scriptStep.FindAllStringSubmatch(script, -1) {
+		for _, line := range scriptLine.FindAllStringSubmatch(s[2], -1) {
+			if step == "" || step == s[1] {
+				commands += commandOfLine(line[1], line[2], strings.Fields(strings.ReplaceAll(line[3], "'", ""))) + "\n"
+			}
+		}
+	}
+	return commands
+}
+
+func commandOfLine(function, topic string, args []string) string {
+	switch function {
+	case "create":
+		return fmt.Sprintf("kafka-topics.sh --create --topic %s %s", topic, strings.Join(args, " "))
+	case "add_partitions":
+		return fmt.Sprintf("kafka-topics.sh --alter --topic %s --partitions %s", topic, strings.Join(args[1:], " "))
+	}
+	var configs []string
+	for config := range slices.Chunk(args, 3) {
+		if config[2] != "same" {
+			configs = append(configs, config[0]+"="+config[2])
+		}
+	}
+	return fmt.Sprintf("kafka-configs.sh --alter --entity-name %s --add-config %s", topic, strings.Join(configs, ","))
+}
+
+// commandsOfStep returns what a step of a reassignment runs. Saving a script runs nothing.
+func commandsOfStep(m answer.Moves, step answer.PlacementStep) string {
+	if name, runsScript := strings.CutPrefix(step.Code, "sh change.sh "); runsScript {
+		return commandsOf(m.Script, name)
+	} else if m.RunsSteps && step.Code == m.Script {
+		return ""
+	}
+	return step.Code
+}
+
 func changeTo(today *answer.Scenario, settings string) answer.Change {
 	return answer.Change{Before: today, After: today.With(nil, pairs(settings)...), Restated: pairs(settings)}
 }
@@ -97,10 +144,10 @@ func TestTheExportedMovesGiveTheComparedDisks(t *testing.T) {
 		t.Run(fmt.Sprint(seed, " ", settings), func(t *testing.T) {
 			change := changeTo(load(steadyShop, c.file()), settings)
 			e := exportBoth(t, change)
-			assert.Equal(t, 2, strings.Count(e.script.Text, "--add-config retention.ms="))
+			assert.Equal(t, 2, strings.Count(commandsOf(e.script.Text, ""), "--add-config retention.ms="))
 			assert.Equal(t, e.moves.Text != "", e.script.Incomplete, e.script.Warnings)
 			assert.Equal(t, e.moves.Text == "", e.moves.Incomplete, e.moves.Warnings)
-			assert.Equal(t, e.moves.Text == "", e.script.Text == e.moves.Script, "longer retentions follow the moves")
+			assert.Equal(t, e.moves.Text != "", strings.Count(commandsOf(e.script.Text, "moved"), "--add-config") == 2 && strings.Contains(e.moves.Instructions(), "change.sh moved"), "longer retentions follow the moves")
 			assert.Equal(t, e.moves.Text != "" && !raises, strings.Contains(e.moves.Instructions(), "--disallow-replication-factor-change"))
 
 			remains := func(id int32) bool { return int(id) < firstBrokerID+brokers }
@@ -249,9 +296,9 @@ func TestGuardsOfAnExportedChange(t *testing.T) {
 			change: "clicks:replicas=3 clicks:min.insync.replicas=2", notInScript: "insync", hasMoves: true, isPartial: true, says: "insync.*not included", neverSays: "--add-config",
 		},
 		"moves copy what compaction is about to delete":   {change: "orders:cleanup.policy=compact orders:keys=1000 brokers=4", hasMoves: true, says: waits + ".*--execute"},
-		"compaction of unique keys fills the disks first": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, says: "--execute.*cleanup.policy=compact", neverSays: waits},
+		"compaction of unique keys fills the disks first": {change: "orders:cleanup.policy=compact brokers=4", hasMoves: true, script: `step_moved[^}]*cleanup.policy delete compact`, says: "--execute.*change.sh moved", neverSays: waits},
 		"a typed baseline hides a loss": {
-			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: "lost: the records of orders that", hasMoves: true, says: waits,
+			today: "retention=1d", change: "orders:retention=3d clicks:retention=8d brokers=4", script: `now can DELETE RECORDS.*orders +retention.ms +7 days +3 days`, hasMoves: true, says: waits,
 		},
 		"a lagging replica blocks a drain":  {edit: lagging, change: "brokers=4", hasMoves: true, says: emptied, neverSays: "out of sync"},
 		"balancing moves a lagging replica": {edit: lagging, change: "clicks:replicas=3 placement=balanced", hasMoves: true, says: "out of sync: orders-4"},

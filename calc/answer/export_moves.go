@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 )
@@ -17,9 +19,9 @@ type Moves struct {
 	export.Output
 	Summary string          // how much is copied, and how full the disks get; may be ""
 	Steps   []PlacementStep // nil unless they may be run. If there is a file, the first has it.
-	// Script is the commands that a change needs before its moves, or "". If there are steps, it is the Code of one.
-	// Configs that free no space are not among them, but in a step after the moves.
+	// Script is the commands that change the topics, or "". If there are steps, it is the Code of one.
 	Script     string
+	RunsSteps  bool // other steps run it from that file, each with an argument
 	NeedsRacks bool // racks=1 would complete the input, if the brokers have no racks
 }
 
@@ -97,12 +99,17 @@ func (r *resolvedPlan) movesWith(configs rollout.Configs) Moves {
 	m, unset := movesOf(g.Reassignment(configs)), r.unsetMinInSync()
 	m.NeedsRacks = g.LacksOnlyRacks()
 	if m.Steps != nil || !m.Incomplete {
-		m.Script = configs.Script
+		m.Script, m.RunsSteps = configs.Script, configs.HasSteps()
 		m.Warnings = slices.Concat(m.Warnings, r.caveats(), unset)
 		m.Incomplete = m.Incomplete || unset != nil || m.Steps == nil && m.Script != ""
 	}
 	m.Warnings = slices.Concat(m.Warnings, nonEmpty(r.simulated.uploadFirst()), r.simulated.Warnings)
 	return m
+}
+
+// HasStepsOf reports whether a config export can stand for the script that the steps of some moves run.
+func (e Exported) HasStepsOf(m Moves) bool {
+	return e.isScript && advice.SameSteps(e.On(time.Time{}).Text, m.Script)
 }
 
 // Instructions returns the summary and the numbered steps for a terminal. Each command has a line of its own.

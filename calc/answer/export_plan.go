@@ -52,7 +52,7 @@ func ExportTopics(ctx context.Context, s *Scenario, a *Answer, format export.For
 func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Exported, error) {
 	e, err := r.writeTopics(ctx, format)
 	e.fail(r.order.postponedWarning())
-	if r.newTopics != nil && format == KafkaTopics {
+	if r.newTopics != nil && format == KafkaTopics && !e.isScript {
 		e.warn(advice.CreateKeepsExisting)
 	}
 	if r.newTopics != nil && r.source.in.OneRetention() != nil {
@@ -511,12 +511,13 @@ func (p *planExport) create(t *TopicChange) {
 	}
 	name, _ := t.After.Given("topic.name")
 	name = cmp.Or(name, t.Name)
-	command := advice.ExportCreate(name, count("partitions"), count("replication.factor"), configs)
-	if p.resolved.guide != nil && p.resolved.guide.Created[t.Name] != nil {
-		command = advice.ExportCreateOn(name, p.resolved.guide.Created[t.Name], configs)
+	created := advice.NewTopic{Name: name, Partitions: count("partitions"), Replicas: count("replication.factor"), Configs: configs}
+	if p.resolved.guide != nil {
+		created.Brokers = p.resolved.guide.Created[t.Name]
 	}
+	command := advice.ExportCreate(created)
 	p.Text += command
-	p.resolved.order.parts = append(p.resolved.order.parts, exportPart{text: command})
+	p.resolved.order.parts = append(p.resolved.order.parts, exportPart{text: command, created: &created})
 	p.warn(p.resolved.source.tieringWarning(t))
 	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
 		p.leaveToBrokers(pairs)

@@ -1,13 +1,14 @@
 package answer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -15,44 +16,110 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
-// This file turns the commands of an export into a script that checks each retention limit before it changes it.
+// This file turns the commands of an export into a script that checks each old value before it changes it.
 
 // scriptOf returns the script for all parts of the export, with some cuts that end.
 func (r *resolvedPlan) scriptOf(cuts []exportedCut) (script advice.Script) {
-	byPart := map[*exportPart]exportedCut{}
+	short := map[*exportPart][]core.Pair{}
 	for _, c := range cuts {
-		byPart[c.exportPart] = c
+		short[c.exportPart] = c.short
 	}
-	created := r.newTopics // in the order of their parts
 	for i := range r.order.parts {
-		p := &r.order.parts[i]
-		t := advice.ScriptTopic{Name: p.topic, Export: p.text}
-		if p.change == nil {
-			t.Name, created = created[0], created[1:]
-			script.Topics = append(script.Topics, t)
-			continue
+		switch p := &r.order.parts[i]; {
+		case p.created != nil:
+			script.Topics = append(script.Topics, advice.ScriptTopic{Name: p.created.Name, Created: p.created})
+		case p.text != "":
+			script.Topics = append(slices.Insert(script.Topics, 0, p.change.metadataInScript()...), r.inScript(p, short[p]))
 		}
-		t.Partitions = countIn(p.change.After, conf.Partitions)
-		for _, s := range p.change.advised() {
-			isCut := names.HasKey(byPart[p].short, s.Key)
-			switch s = p.change.withExpectedValue(s, isCut); {
-			case !isCut:
-				t.Lasting = append(t.Lasting, s)
-			case effect.CompareKept(s.Key, s.Before, s.After) > 0: // the files may show that the topic keeps less than the baseline says
-				t.Cut = append(t.Cut, s)
-			}
-		}
-		script.Topics = append(script.Topics, t)
 	}
+	script.Notes = nonEmpty(r.orderWarning(), r.brokersWarning())
 	return script
 }
 
-// withExpectedValue gives a retention limit the old value that a script checks for. If nobody has stated it, that is the default, which the
+// inScript returns the change of a topic that exists. short are its limits that are cut.
+func (r *resolvedPlan) inScript(p *exportPart, short []core.Pair) advice.ScriptTopic {
+	c := p.change
+	t := advice.ScriptTopic{Name: p.topic, Known: c.known(), Waits: r.waitsForMoves(*p)}
+	for _, s := range c.advised() {
+		isCut := names.HasKey(short, s.Key)
+		switch s = c.withExpectedValue(s, isCut); {
+		case !isCut:
+			t.Lasting = append(t.Lasting, s)
+		case effect.CompareKept(s.Key, s.Before, s.After) > 0: // the files may show that the topic keeps less than the baseline says
+			t.Cut = append(t.Cut, s)
+		}
+	}
+	for _, key := range enforcedBy(t.Lasting) {
+		if !slices.ContainsFunc(slices.Concat(t.Cut, t.Lasting), func(s advice.Setting) bool { return s.Key == key }) {
+			assumed, _ := c.After.KafkaValue(key)
+			t.Enforced = append(t.Enforced, core.Pair{Key: key, Value: cmp.Or(t.Known[key], assumed)})
+		}
+	}
+	if advice.AddsPartitions(p.text) {
+		t.Partitions = &advice.AddedPartitions{Before: max(countIn(c.today.Input(), conf.Partitions), countIn(c.Before, conf.Partitions)), After: countIn(c.After, conf.Partitions)}
+		if r.guide != nil && r.needs.Planned {
+			t.Partitions.Brokers = r.guide.Extended[p.topic]
+		}
+	}
+	return t
+}
+
+// enforcedBy returns the limits that have no effect before some settings, and have one after them.
+func enforcedBy(settings []advice.Setting) (keys []string) {
+	for _, s := range settings {
+		switch s.Key {
+		case conf.CleanupPolicy.String():
+			added := conf.PolicyIn(s.After) &^ conf.PolicyIn(s.Before)
+			if added.Deletes() {
+				keys = append(keys, conf.RetentionMs.String(), conf.RetentionBytes.String())
+			}
+			if added.Compacts() {
+				keys = append(keys, conf.MinCompactionLagMs.String(), conf.DeleteRetentionMs.String())
+			}
+		case conf.RemoteStorageEnable.String():
+			if s.After == "true" && s.Before != s.After {
+				keys = append(keys, conf.LocalRetentionMs.String(), conf.LocalRetentionBytes.String())
+			}
+		}
+	}
+	return keys
+}
+
+// metadataInScript returns the change of __remote_log_metadata that a broker property among the topic's settings stands for, if there is one.
+func (t *TopicChange) metadataInScript() []advice.ScriptTopic {
+	for _, s := range t.Diff(t.Before).Settings {
+		if s.Key == effect.MetadataRetention {
+			retention := advice.Setting{Key: conf.RetentionMs.String(), Before: cmp.Or(s.Before, advice.AnyValue), After: s.After, Remove: s.Remove}
+			if s.After == "-1" {
+				retention.Before = advice.AnyValue
+			}
+			return []advice.ScriptTopic{{Name: core.MetadataTopicName, Lasting: []advice.Setting{retention}}}
+		}
+	}
+	return nil
+}
+
+// waitsForMoves reports whether the lasting configs of a topic are a step after a reassignment. Without the steps of that, only those wait that are
+// known to need space.
+func (r *resolvedPlan) waitsForMoves(p exportPart) bool {
+	if r.ordersMoves() {
+		return p.follows()
+	}
+	return p.grows() && r.reassigns()
+}
+
+// ordersMoves reports whether the steps of a reassignment say when each config is set.
+func (r *resolvedPlan) ordersMoves() bool {
+	return r.isChange() && r.guide != nil && r.guide.HasFile() && r.guide.Copies > 0
+}
+
+// withExpectedValue gives a config the old value that a script checks for. If nobody has stated that of a limit, it is the default, which the
 // simulation has assumed too.
 func (t *TopicChange) withExpectedValue(s advice.Setting, isCut bool) advice.Setting {
+	isLimit := advice.IsRetentionLimit(s.Key)
 	switch {
-	case s.Before != "" || !advice.IsRetentionLimit(s.Key):
-	case s.After == "-1":
+	case s.Before != "":
+	case isLimit && s.After == "-1", !isLimit && effect.RuleOf(s.Key).Loss != effect.Retained: // no old value keeps more records
 		s.Before = advice.AnyValue
 	default:
 		s.Before, _ = t.Before.KafkaValue(s.Key)
@@ -61,45 +128,59 @@ func (t *TopicChange) withExpectedValue(s advice.Setting, isCut bool) advice.Set
 	return s
 }
 
-// setScript replaces the commands of an export, and keeps the comments before them.
+// setScript replaces the script, which copies of the export may share.
 func (e *Exported) setScript(script advice.Script) {
-	var heading string
-	for line := range strings.Lines(e.Text) {
-		if !strings.HasPrefix(line, "#") {
-			break
-		}
-		heading += line
+	if e.script = &script; e.isScript {
+		e.Text = script.Text()
 	}
-	e.Text, e.script = heading+script.Text(), &script
 }
 
-// divideIntoSteps makes the cuts and their restore the steps of a script, and returns how to run that. The error is an [*Invalid].
-func (r *resolvedPlan) divideIntoSteps(e *Exported, cuts []exportedCut, restore brief.Restore) (usage string, _ error) {
+// Checked returns the export as a script that checks the old values, if it has commands that change an existing topic.
+func (e Exported) Checked() Exported {
+	if e.script != nil && !e.isScript {
+		e.isScript = true
+		e.setScript(*e.script)
+	}
+	return e
+}
+
+// divideIntoSteps makes the cuts and their restore the steps of a script. event may be nil. The error is an [*Invalid].
+func (r *resolvedPlan) divideIntoSteps(e *Exported, cuts []exportedCut, restore brief.Restore, event *brief.Event) error {
 	if slices.ContainsFunc(cuts, exportedCut.lacksRetention) {
-		return "", refusal("restore: needs the retention to return to", "specify today's retention, or pass a snapshot")
+		return refusal("restore: needs the retention to return to", "specify today's retention, or pass a snapshot")
 	}
 	script := r.scriptOf(cuts)
 	if !slices.ContainsFunc(script.Topics, func(t advice.ScriptTopic) bool { return t.Cut != nil }) {
-		return "", nothingToRestore() // for example, only the brokers' default changes, which is not exported
+		return nothingToRestore() // for example, only the brokers' default changes, which is not exported
 	}
-	script.IsLater = restore.CutAt > 0
+	var w brief.Words
+	if script.IsLater = restore.CutAt > 0; event != nil {
+		cut, restored := event.LevelsOfSteps(w)
+		script.CutLevels, script.RestoreLevels = cut.String(), restored.String()
+	}
+	script.Notes = slices.Concat([]string{w.Sentences(brief.RestoreBesideStages(restore))}, script.Notes, []string{leftOverride(script)})
+	if skipped := r.skippedUnread(); skipped != "" {
+		script.Notes = append(script.Notes, textfmt.Sentences(skipped, "Restore only a topic that it has cut."))
+	}
+	if repeat := r.repeatedCut(); repeat != "" {
+		script.Notes = append(script.Notes, textfmt.Sentences(repeat, neverShorten))
+		e.warn(repeat)
+	}
+	e.isScript = true
 	e.setScript(script)
 	for _, c := range cuts {
-		rest := c.rest()
-		if i := slices.IndexFunc(e.undone, func(t *TopicChange) bool { return t.Name == c.topic }); i >= 0 {
-			e.undone[i] = rest
+		if script.IsLater {
+			c.cutsLater = c.rest()
 		}
-		if script.IsLater { // the steps of a reassignment must not make the cut
-			configs, _ := advice.CutConfigs(rest.Diff(rest.Before).Write(export.KafkaConfigs).Text)
-			_, partitions := advice.CutConfigs(c.text)
-			c.text = configs + partitions
+		if i := slices.IndexFunc(e.undone, func(t *TopicChange) bool { return t.Name == c.topic }); i >= 0 {
+			e.undone[i] = c.rest()
 		}
 	}
 	e.Undo = nil
 	for _, t := range e.undone {
 		e.addUndoCommands(t)
 	}
-	return textfmt.Sentences(script.Usage(restore.Outcome != brief.RestoreNever), leftOverride(script)), nil
+	return nil
 }
 
 // leftOverride returns "" if the input shows which topics have overrides of their own. Otherwise the restore removes none.
@@ -118,19 +199,47 @@ func (c exportedCut) lacksRetention() bool {
 	})
 }
 
-// checkUnread makes the commands of a change that stays a script, if they change a retention limit of topics that only disk.used stands for.
-func (r *resolvedPlan) checkUnread(e *Exported) {
-	skipped := r.skippedUnread()
-	if skipped == "" {
+// plainCommands is the commands for one topic, and the comment with their values.
+type plainCommands struct{ text, comment string }
+
+// addChecks prepares the script of a change that stays. It becomes the text if a part waits for a reassignment, or if it changes a retention limit of
+// topics that only disk.used stands for.
+func (r *resolvedPlan) addChecks(e *Exported, format export.Format) {
+	e.day = r.source.figuresDay()
+	for _, p := range r.order.parts {
+		if isCommand(format) && p.change != nil && p.text != "" {
+			e.commands = append(e.commands, plainCommands{p.text, advice.ValuesComment(p.topic, p.change.advised())})
+		}
+	}
+	if e.commands == nil {
 		return
 	}
-	e.setScript(r.scriptOf(nil))
-	e.Text = fleet.Wrap(skipped, "# ", "# ") + e.Text
+	script, skipped := r.scriptOf(nil), r.skippedUnread()
+	script.Notes = append(script.Notes, skipped)
+	e.isScript = skipped != "" || slices.Contains(script.StepNames(), advice.StepMoved)
+	e.setScript(script)
 	for i, u := range e.Undo {
-		if u.Title != advice.InheritTitle {
+		if skipped != "" && u.Title != advice.InheritTitle {
 			e.Undo[i].Title = textfmt.Sentences("Undo only a topic that the script has changed.", u.Title)
 		}
 	}
+}
+
+func isCommand(format export.Format) bool {
+	return format == KafkaTopics || format == export.KafkaConfigs
+}
+
+// commentValues puts the old and the new values above the plain commands of each topic.
+func (e *Exported) commentValues() {
+	var text strings.Builder
+	rest := e.Text
+	for _, c := range e.commands {
+		if before, after, found := strings.Cut(rest, c.text); found {
+			text.WriteString(before + c.comment + c.text)
+			rest = after
+		}
+	}
+	e.Text = text.String() + rest
 }
 
 // skippedUnread says what a script does to the topics that only disk.used stands for. It is "" unless it changes one of their limits.

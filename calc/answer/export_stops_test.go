@@ -119,12 +119,13 @@ func TestGuardsItIsSafeToStopAfterAnyStep(t *testing.T) {
 				}
 			}
 			alone := operatedCluster{c.movingCluster, map[string]float64{}}
-			check(alone, e.script.Warnings[0], func() { alone.alter(t, e.script.Text) })
+			check(alone, e.script.Warnings[0], func() { alone.alter(t, commandsOf(e.script.Text, "")) })
 
 			assert.Equal(t, shrinks, strings.Contains(fmt.Sprint(e.moves.Steps), "sizes have dropped"), "only today's data can be awaited")
 
 			hasMoved, commands := false, 0
 			for _, step := range e.moves.Steps {
+				step.Code = commandsOfStep(e.moves, step)
 				check(c, step.Text, func() {
 					c.alter(t, step.Code)
 					if strings.Contains(step.Code, "--execute") {
@@ -217,7 +218,7 @@ func TestGuardsEachCommandHasItsSideOfTheMove(t *testing.T) {
 		waits   = "check that the space is free"
 	)
 	checkExports(t, map[string]exportCase{
-		"the moves name missing partitions":            {drain + "retention=4d partitions=6", "^0 .*before the move.*--partitions 6.*--execute.*retention.ms=345600000", "retention.ms.*--execute|--execute.*--partitions|enlarged"},
+		"the moves name missing partitions":            {drain + "retention=4d partitions=6", "^0 .*precede the move.*--partitions 6.*--execute.*retention.ms=345600000", "retention.ms.*--execute|--execute.*--partitions|enlarged"},
 		"the moves name a missing topic":               {drain + "orders:retention=4d new:throughput=1kB/s new:partitions=2", "producers of topic new.*--create.*--execute.*name orders", "--execute.*--create"},
 		"the metadata expires before its topic":        {drain + "retention=4d __remote_log_metadata:retention.ms=40d", "name __remote_log_metadata.*--execute.*name orders", ""},
 		"the steps have no undo":                       {drain + "retention=4d", "WARNINGS.*retention.ms=259200000", anyLoss},
@@ -229,10 +230,10 @@ func TestGuardsEachCommandHasItsSideOfTheMove(t *testing.T) {
 		"moves count on an earlier deletion":           {skewed, "copies 25\\d GB.*" + waits, "these configs"},
 		"a later minimum counts during the move":       {cluster + "uneven strict --with brokers=2 retention=4d min.insync.replicas=1", "replicas=2 .*--execute.*--delete-config min.*min.insync.replicas=1", ""},
 		"the last step fills disks that are too small": {drain + "retention=4d disk=4TB", "--execute.*Unless you have enlarged the disks", ""},
-		"a step without growth needs no disks":         {drain + "max.message.bytes=2MB disk=4TB", "--execute.*these configs", "Unless you have"},
+		"a step without growth needs no disks":         {drain + "max.message.bytes=2MB disk=4TB", "--execute.*configs that have waited", "Unless you have"},
 		"the move itself fills a disk":                 {cluster + "uneven retention=-1 --with replicas=3 max.message.bytes=2MB 3:/a:disk=250GB 3:/b:disk=250GB", "a disk fills up. Start the move", "fills up. Repeat"},
 		"a smaller topic still fills one disk":         {cluster + "skewed 1:/a:disk=230GB --with placement=balanced retention=7d retention.bytes=130GB", "After this step, a disk is full in about \\d+ hours. Run the commands.*do not delay.*--execute", "fills up. Start"},
-		"slow uploads fill a disk before the move":     {cluster + "uneven disk=820GB --with placement=balanced retention=30d remote.storage.enable=true local.retention.ms=1d remote.upload.rate=300kB/s", "--execute.*these configs", waits},
+		"slow uploads fill a disk before the move":     {cluster + "uneven disk=820GB --with placement=balanced retention=30d remote.storage.enable=true local.retention.ms=1d remote.upload.rate=300kB/s", "--execute.*configs that have waited", waits},
 		"an emptied log directory gets new replicas":   {cluster + "uneven --with volumes=1", "^1 .*cordoned.log.dirs.*log_dirs", ""},
 	})
 }

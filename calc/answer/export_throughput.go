@@ -24,7 +24,7 @@ func (e *Exported) warnOfThroughput(ctx context.Context, changed *Scenario, toda
 	}
 	e.Warnings = slices.Insert(slices.Clip(e.Warnings), 0, warning)
 	if format != export.JSON {
-		e.Text = advice.ThroughputFirstComment + e.Text
+		e.head(advice.ThroughputFirstComment)
 	}
 }
 

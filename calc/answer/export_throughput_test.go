@@ -11,7 +11,7 @@ func TestGuardsAnExportWaitsForTheLowerThroughput(t *testing.T) {
 		cut     = "--with throughput=2MB/s retention=152h"
 		named   = "a:throughput=10MB/s b:throughput=1kB/s retention=3d partitions=24 replicas=3 brokers=6 disk=2TB "
 		planned = "--plan=fit --format=all-kafka-topics brokers=6 disk=2TB a:topic.produce=10MB/s a:retention.ms=3d a:partitions=24 a:replication.factor=3 "
-		comment = "^0 # Lower the throughput first.*"
+		comment = "^0 (#!/bin/sh )?# Lower the throughput first.*"
 		fills   = "WARNINGS.*today's throughput, a disk is full in about 3[67] hours"
 		waits   = "Lower the throughput"
 	)

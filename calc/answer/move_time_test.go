@@ -61,7 +61,7 @@ func TestGuardsNoStepWaitsForEverOrGoesBackIntoAFullDisk(t *testing.T) {
 		"young records are awaited":          {cluster + "disk=4TB retention=30d" + balance + "retention=9d", "change the topics.*--execute", waits},
 		"a config export awaits them":        {"racks=1 uneven oldest.record=3d disk=4TB retention=30d" + balance + "retention=9d", "retention.ms=", "Reassign after"},
 		"old records are awaited":            {cluster + "disk=4TB retention=30d" + balance + "retention=2d", waits + ".*--execute", ""},
-		"the way back overfills a disk":      {cluster + "disk=1TB" + balance + "retention=4d", "--execute.*these configs.*" + ends, ""},
+		"the way back overfills a disk":      {cluster + "disk=1TB" + balance + "retention=4d", "--execute.*configs that have waited.*" + ends, ""},
 		"it may, on disks of unknown size":   {cluster + balance + "retention=4d", ends, ""},
 		"large disks keep the way back":      {cluster + "disk=4TB" + balance + "retention=4d", "these configs", ends},
 		"so does a config that needs no GB":  {cluster + balance + "max.message.bytes=2MB", "these configs", ends},

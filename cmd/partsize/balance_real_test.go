@@ -100,7 +100,7 @@ func (c balancedCluster) listings(t *testing.T) string {
 	return fileWith(t, "topics.txt", describe("kafka-topics.sh")) + " " + fileWith(t, "log-dirs.txt", describe("kafka-log-dirs.sh"))
 }
 
-var printedCommand = regexp.MustCompile(`(?m)^ +(kafka-\S+ --bootstrap-server .*)$`)
+var printedCommand = regexp.MustCompile(`(?m)^ +(kafka-\S+ --bootstrap-server .*|sh change\.sh .*)$`)
 
 func printedCommands(steps string) (commands []string) {
 	for _, match := range printedCommand.FindAllStringSubmatch(steps, -1) {

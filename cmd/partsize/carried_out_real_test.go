@@ -169,8 +169,9 @@ func (c *loadedCluster) carryOut(t *testing.T, moves bool, change string) units.
 		exit, file, steps := runIn(t, strings.Fields("export "+args+" --format reassignment")...)
 		t.Log(steps, file)
 		require.Zero(t, exit)
+		prepare := fmt.Sprintf("export BOOTSTRAP_SERVER; cp %s %s .", fileWith(t, "moves.json", file), fileWith(t, "change.sh", script))
 		for _, command := range printedCommands(steps) {
-			c.follow(t, "cp "+fileWith(t, "moves.json", file)+" moves.json", []string{command})
+			c.follow(t, prepare, []string{command})
 			c.awaitWrites(t)
 		}
 	}

@@ -40,7 +40,7 @@ func TestGuardsANewTopicGetsOnlyACutThatStays(t *testing.T) {
 	const change = "export brokers=6 disk=4TB replicas=3 disk.used=55% retention=10d --with fraud:throughput=1MB/s "
 	for settings, days := range map[string]int64{"retention=2d restore=5d": 10, "retention=2d restore=5d fraud:retention=1d": 1, "retention=2d": 2} {
 		_, script, warnings := runIn(t, strings.Fields(change+settings)...)
-		assert.Contains(t, script, fmt.Sprintf("--config retention.ms=%d ", days*86_400_000), "%s: %s", settings, warnings)
-		assert.Contains(t, script, "has TOPIC_NAME retention.ms 864000000 172800000", settings)
+		assert.Contains(t, script, fmt.Sprintf("--config retention.ms=%d\n", days*86_400_000), "%s: %s", settings, warnings)
+		assert.Contains(t, script, "change TOPIC_NAME retention.ms 864000000 172800000", settings)
 	}
 }

@@ -3,17 +3,11 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
-	"math"
-	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -24,274 +18,7 @@ import (
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
 
-// The tests in this file run exported scripts against stand-ins for Kafka's tools. They open no connection.
-
-// fakeConfigs stands for kafka-configs.sh. An override is the file TOPIC@KEY. As in Kafka, no synonym shows the brokers' retention time.
-const fakeConfigs = `#!/bin/sh
-while [ $# -gt 0 ]; do
-  case $1 in --entity-type) type=$2 ;; --entity-name) topic=$2 ;; --add-config) add=$2 ;; --delete-config) delete=$2 ;; esac
-  shift
-done
-[ "$type" = topics ] || exec cat brokers
-[ -f "$topic" ] || exit 1
-IFS=,
-for config in $add; do echo "${config#*=}" > "$topic@${config%=*}"; done
-for key in $delete; do rm "$topic@$key"; done
-[ -z "$add$delete" ] || exit 0
-echo "All configs for topic $topic are:"
-echo "  delete.retention.ms=86400000 sensitive=false synonyms={}"
-for key in retention.bytes retention.ms segment.bytes; do
-  file=$topic@$key
-  [ -f "$file" ] || file=default@$key
-  read -r value < "$file"
-  echo "  $key=$value sensitive=false synonyms={}"
-done
-`
-
-// fakeTopics stands for kafka-topics.sh. A topic is a file with its partition count.
-const fakeTopics = `#!/bin/sh
-while [ $# -gt 0 ]; do
-  case $1 in --topic) topic=$2 ;; --partitions) count=$2 ;; --config) echo "${2#*=}" > "$topic@${2%=*}" ;; esac
-  shift
-done
-[ ! -f "$topic" ] || read -r had < "$topic"
-if [ -z "$count" ]; then [ -z "$had" ] || printf 'Topic: %s\tPartitionCount: %s\tReplicationFactor: 3\n' "$topic" "$had"
-else [ "$count" -gt "${had:-0}" ] && echo "$count" > "$topic"
-fi
-`
-
-const (
-	exportEpoch = "1798761600" // 2027-01-01
-	dayMs       = int64(24 * time.Hour / time.Millisecond)
-	noLimit     = int64(math.MaxInt64)
-)
-
-// standInKafka is the state of those stand-ins, with a saved script.
-type standInKafka struct {
-	*testing.T
-	dir, path, script string
-	shell             []string
-	lowestDefault     int64 // of retention.ms
-}
-
-// forEachShell runs a test with sh, dash, and BusyBox as the shell and as all standard programs.
-func forEachShell(t *testing.T, test func(t *testing.T, newCluster func(topics ...string) *standInKafka)) {
-	t.Setenv("SOURCE_DATE_EPOCH", exportEpoch)
-	for _, name := range []string{"sh", "dash", "busybox"} {
-		t.Run(name, func(t *testing.T) {
-			program, err := exec.LookPath(name)
-			if err != nil && os.Getenv("CI") == "" {
-				t.Skip("SKIPPED: " + name + " is not installed")
-			}
-			require.NoError(t, err)
-			shell, path := []string{program}, os.Getenv("PATH")
-			if name == "busybox" {
-				shell, path = []string{program, "sh"}, t.TempDir()
-				require.NoError(t, exec.Command(program, "--install", "-s", path).Run())
-			}
-			tools := t.TempDir()
-			require.NoError(t, os.WriteFile(filepath.Join(tools, "kafka-configs.sh"), []byte(fakeConfigs), 0o700))
-			require.NoError(t, os.WriteFile(filepath.Join(tools, "kafka-topics.sh"), []byte(fakeTopics), 0o700))
-			test(t, func(topics ...string) *standInKafka {
-				c := &standInKafka{T: t, dir: t.TempDir(), shell: shell, path: tools + ":" + path}
-				for _, topic := range topics {
-					c.set(topic, 6)
-				}
-				c.set("default@retention.bytes", -1)
-				c.set("default@segment.bytes", 1<<30)
-				c.setDefaults("hours", 7*dayMs, 7*dayMs)
-				return c
-			})
-		})
-	}
-}
-
-func (c *standInKafka) write(name, text string) {
-	require.NoError(c, os.WriteFile(filepath.Join(c.dir, name), []byte(text), 0o600))
-}
-
-func (c *standInKafka) set(name string, value int64) { c.write(name, fmt.Sprintln(value)) }
-
-// setDefaults gives each broker a retention time in some unit. The first broker answers for the topics.
-func (c *standInKafka) setDefaults(unit string, ms ...int64) {
-	var listing string
-	for i, value := range ms {
-		values := map[string]string{"hours": "168", "minutes": "null", "ms": "null"}
-		values[unit] = fmt.Sprint(value / map[string]int64{"hours": 3_600_000, "minutes": 60_000, "ms": 1}[unit])
-		listing += fmt.Sprintf("All configs for broker %d are:\n  log.retention.bytes=-1 sensitive=false synonyms={DEFAULT_CONFIG:log.retention.bytes=-1}\n", i+1)
-		for _, unit := range []string{"minutes", "ms", "hours"} {
-			listing += fmt.Sprintf("  log.retention.%s=%s sensitive=false synonyms={}\n", unit, values[unit])
-		}
-	}
-	c.write("brokers", listing+"Default configs for brokers in the cluster are:\n")
-	c.set("default@retention.ms", ms[0])
-	c.lowestDefault = slices.Min(ms)
-}
-
-// overrides returns those of all topics, by TOPIC@KEY.
-func (c *standInKafka) overrides() map[string]int64 {
-	all := map[string]int64{}
-	files, _ := filepath.Glob(filepath.Join(c.dir, "*@*"))
-	for _, file := range files {
-		if name := filepath.Base(file); !strings.HasPrefix(name, "default@") {
-			text, err := os.ReadFile(file)
-			require.NoError(c, err)
-			all[name], err = strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64)
-			require.NoError(c, err)
-		}
-	}
-	return all
-}
-
-// limits returns the retention limits of two topics on the broker that keeps the least.
-func (c *standInKafka) limits() map[string]int64 {
-	all, own := map[string]int64{}, c.overrides()
-	for _, topic := range []string{"orders", "clicks"} {
-		for key, inherited := range map[string]int64{"@retention.ms": c.lowestDefault, "@retention.bytes": -1} {
-			if all[topic+key] = cmp.Or(own[topic+key], inherited); all[topic+key] < 0 {
-				all[topic+key] = noLimit
-			}
-		}
-	}
-	return all
-}
-
-func (c *standInKafka) export(line string) {
-	exit, script, warnings := runIn(c.T, strings.Fields("export "+line)...)
-	require.LessOrEqual(c, exit, 1, "%s: %s", line, warnings)
-	require.NotEmpty(c, script, "%s: %s", line, warnings)
-	c.script = script
-	c.write("saved.sh", script)
-}
-
-// run runs the script some days after its export.
-func (c *standInKafka) run(day int, arguments string) (output string, succeeds bool) {
-	today := time.Date(2027, 1, 1+day, 0, 0, 0, 0, time.UTC).Format("20060102")
-	args := slices.Concat(c.shell[1:], []string{"-c", "date() { echo " + today + "; }; . ./saved.sh", "saved.sh"}, strings.Fields(arguments))
-	command := exec.Command(c.shell[0], args...)
-	command.Dir, command.Env = c.dir, []string{"PATH=" + c.path, "BOOTSTRAP_SERVER=unused"}
-	out, err := command.CombinedOutput()
-	return string(out), err == nil
-}
-
-func (c *standInKafka) expect(day int, arguments string, succeeds bool, overrides map[string]int64) (output string) {
-	c.Helper()
-	output, ok := c.run(day, arguments)
-	assert.Equal(c, succeeds, ok, "%q on day %d: %s", arguments, day, output)
-	assert.Equal(c, overrides, c.overrides(), "%q on day %d: %s", arguments, day, output)
-	return output
-}
-
-// listing returns a file with the overrides of orders and clicks.
-func (c *standInKafka) listing() string {
-	var text string
-	for _, topic := range []string{"orders", "clicks"} {
-		text += "Dynamic configs for topic " + topic + " are:\n"
-		if ms, has := c.overrides()[topic+"@retention.ms"]; has {
-			text += fmt.Sprintf("  retention.ms=%d sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=%[1]d}\n", ms)
-		}
-	}
-	c.write("configs.txt", text)
-	return filepath.Join(c.dir, "configs.txt") + " log.retention.hours=168"
-}
-
-const dashboardOfAWeek = "brokers=3 disk=4TB replicas=3 disk.used=45% retention=7d"
-
-// drawnCut is an exported change. It cuts orders, and may raise the retention of clicks.
-type drawnCut struct {
-	line               string
-	steps              []string
-	announced          map[string]int64 // the limits that it lowers, by TOPIC@KEY
-	cutDay, restoreDay int              // both are 0 if the cut stays
-}
-
-func drawCut(r *rand.Rand, c *standInKafka) drawnCut {
-	d := drawnCut{steps: []string{"cut", "restore"}, announced: map[string]int64{"orders@retention.ms": oneOfThese(r, dayMs, 2*dayMs)}}
-	c.set("clicks@retention.ms", 3*dayMs)
-	if r.IntN(2) == 0 {
-		c.set("orders@retention.ms", 7*dayMs)
-	}
-	short := fmt.Sprintf("retention.ms=%d", d.announced["orders@retention.ms"])
-	switch source := r.IntN(6); source {
-	case 0:
-		d.line, d.steps = dashboardOfAWeek+" --topic orders --with "+short, []string{""}
-		return d
-	case 1:
-		d.line = dashboardOfAWeek + " --topic orders --with throughput=1.5x for=2d " + short
-	default:
-		today := "orders:retention=7d clicks:retention=3d"
-		if source > 2 {
-			today = c.listing()
-		}
-		d.line = today + " partitions=6 replicas=3 orders:throughput=1MB/s clicks:throughput=1MB/s --with throughput=2x for=2d clicks:retention=14d orders:" + short
-		if r.IntN(2) == 0 {
-			d.line, d.announced["orders@retention.bytes"] = d.line+" orders:retention.bytes=500GB", 500e9
-		}
-		d.steps = append(d.steps, "now")
-	}
-	if d.cutDay = oneOfThese(r, 0, 30); d.cutDay == 0 {
-		d.steps = d.steps[:2]
-	}
-	d.restoreDay = d.cutDay + 9
-	d.line += fmt.Sprintf(" in=%dd restore=9d", d.cutDay)
-	return d
-}
-
-// disturb makes a change that the export could not know of.
-func (c *standInKafka) disturb(r *rand.Rand) {
-	other := oneOfThese(r, dayMs/2, 4*dayMs, 90*dayMs)
-	switch r.IntN(4) {
-	case 0:
-		c.set(oneOfThese(r, "orders", "clicks", "clicks")+"@retention.ms", oneOfThese(r, other, -1))
-	case 1:
-		c.set("orders@retention.bytes", oneOfThese[int64](r, 1e9, 900e9))
-	case 2:
-		c.setDefaults(oneOfThese(r, "hours", "minutes", "ms"), other, other)
-	case 3:
-		c.setDefaults(oneOfThese(r, "hours", "minutes", "ms"), 7*dayMs, other)
-	}
-}
-
-func TestGuardsNoStepOfAScriptDeletesMoreThanItSays(t *testing.T) {
-	seed := uint64(0)
-	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
-		seed++
-		r := rand.New(rand.NewPCG(222, seed))
-		for range testsize.Pick(5, 30) {
-			c := newCluster("orders", "clicks")
-			d := drawCut(r, c)
-			c.export(d.line)
-			story, exported := d.line, map[string]int64{"orders@retention.ms": 7 * dayMs, "orders@retention.bytes": -1}
-			for range 6 {
-				if r.IntN(2) == 0 {
-					c.disturb(r)
-				}
-				step, day := oneOfThese(r, d.steps...), oneOfThese(r, 0, max(d.cutDay-1, 0), d.cutDay, d.cutDay, max(d.restoreDay-1, 0), d.restoreDay, d.restoreDay, 400)
-				isDue := map[string]bool{"": true, "now": true, "cut": d.cutDay <= day && day < d.restoreDay, "restore": day >= d.restoreDay}[step]
-				arguments := step
-				if !isDue && r.IntN(2) == 0 {
-					arguments, isDue = step+" --force", true
-				}
-				before, own := c.limits(), c.overrides()
-				output, _ := c.run(day, arguments)
-				story += fmt.Sprintf("\nday %d, with %v and a default of %d: %s: %s", day, own, c.lowestDefault, arguments, output)
-				for limit, after := range c.limits() {
-					least := before[limit]
-					if announced, isCut := d.announced[limit]; isCut && (step == "cut" || step == "") {
-						least = min(least, announced)
-						if value, isOwn := own[limit]; isOwn && value != exported[limit] {
-							assert.Equal(t, before[limit], after, "somebody else has set %s: %s", limit, story)
-						}
-					}
-					assert.GreaterOrEqual(t, after, least, "%s is lowered: %s", limit, story)
-				}
-				if !isDue {
-					assert.Equal(t, own, c.overrides(), "it is the wrong day: %s", story)
-				}
-			}
-		}
-	})
-}
+// The tests in this file run exported scripts against the stand-ins for Kafka's tools.
 
 func TestGuardsEachStepRunsOnItsDayAndLeavesNothingBehind(t *testing.T) {
 	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
@@ -311,11 +38,11 @@ func TestGuardsEachStepRunsOnItsDayAndLeavesNothingBehind(t *testing.T) {
 		assert.Regexp(t, "^[^\n]*2027-01-31.*deletes records.*--force.\n$", c.expect(29, "cut", false, prepared))
 		c.expect(30, "cut", true, cut)
 		assert.Contains(t, c.expect(30, "cut", true, cut), "Nothing to do")
-		assert.Regexp(t, "2027-02-09.*fill the disks.*--force", c.expect(38, "restore", false, cut))
-		c.expect(39, "restore", true, prepared)
-		assert.Contains(t, c.expect(39, "restore", true, prepared), "Nothing to do")
-		assert.Regexp(t, "deletes records.*--force", c.expect(39, "cut", false, prepared))
-		c.expect(39, "cut --force", true, cut)
+		assert.Regexp(t, "2027-02-10.*fill the disks.*--force", c.expect(39, "restore", false, cut))
+		c.expect(40, "restore", true, prepared)
+		assert.Contains(t, c.expect(40, "restore", true, prepared), "Nothing to do")
+		assert.Regexp(t, "deletes records.*--force", c.expect(40, "cut", false, prepared))
+		c.expect(40, "cut --force", true, cut)
 
 		c.setDefaults("hours", dayMs/2, dayMs/2)
 		prepared["clicks@retention.ms"] = 7 * dayMs
@@ -323,9 +50,9 @@ func TestGuardsEachStepRunsOnItsDayAndLeavesNothingBehind(t *testing.T) {
 
 		c.set("clicks@retention.ms", 30*dayMs)
 		cut["clicks@retention.ms"], prepared["clicks@retention.ms"] = 30*dayMs, 30*dayMs
-		assert.Contains(t, c.expect(0, "cut --force", false, cut), "clicks was left alone")
+		assert.Contains(t, c.expect(0, "cut --force", false, cut), "clicks is left alone")
 		require.NoError(t, os.Remove(filepath.Join(c.dir, "clicks")))
-		assert.Contains(t, c.expect(39, "restore", false, prepared), "clicks was left alone")
+		assert.Contains(t, c.expect(40, "restore", false, prepared), "clicks is left alone")
 	})
 }
 
@@ -355,32 +82,246 @@ func TestGuardsARetentionThatNeverFitsReturnsOnlyByForce(t *testing.T) {
 		restored := map[string]int64{"orders@retention.ms": 7 * dayMs}
 		c.expect(400, "restore --force", true, restored)
 
-		for _, day := range []int{3, 400} {
-			assert.Regexp(c, "last day for the cut.*--force", c.expect(day, "cut", false, restored))
+		for _, day := range []int{4, 400} {
+			assert.Regexp(c, "last day for this step was 2027-01-04.*--force", c.expect(day, "cut", false, restored))
 		}
-		c.expect(2, "cut", true, cut)
+		c.expect(3, "cut", true, cut)
 	})
 }
 
-func TestExportFromAnOldScanHasNoPastDate(t *testing.T) {
-	const snapshot = "../../docs/examples/snapshot.json" // of 2026-10-13
-	for _, c := range []struct{ today, times, cutsOn, age string }{
-		{"2026-10-13", "in=0 restore=9d", "2026-10-13", ""},
-		{"2026-10-18", "in=0 restore=9d", "2026-10-18", "5 days old"},
-		{"2027-01-01", "in=30d restore=9d", "2027-01-01", "80 days old"},
-		{"2027-01-01", "in=0 restore=2027-01-20", "2027-01-01", "80 days old"},
-		{"2027-01-01", "in=2027-02-01 restore=9d", "2027-02-01", "80 days old"},
+// twoTopicsOfAWeek describes orders and clicks, which keep a week.
+const twoTopicsOfAWeek = "partitions=6 replicas=3 retention=7d orders:throughput=1MB/s clicks:throughput=1MB/s "
+
+func TestGuardsShowChangesNothingAndSaysWhatEachStepWouldDo(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders", "clicks")
+		c.export(twoTopicsOfAWeek + "--with orders:throughput=2x orders:for=1d in=10d orders:retention=1d restore=3d clicks:partitions=12 fraud:throughput=1kB/s fraud:partitions=3")
+		none := map[string]int64{}
+		assert.Regexp(t, `(?s)now.*--create --topic fraud.*cut.*Refused today.*2027-01-11.*retention.ms=86400000.*restore.*Nothing to do for orders`, c.expect(0, "show", true, none))
+		assert.NotContains(t, c.expect(10, "show", true, none), "Refused")
+		c.expect(10, "show --force", false, none)
+		assert.NotRegexp(t, "--alter|--create", c.read("calls"))
+
+		c.set("orders@retention.ms", 30*dayMs)
+		assert.Contains(t, c.expect(10, "show", false, c.overrides()), "orders is left alone")
+	})
+}
+
+func TestGuardsAScriptLogsInAndReportsAToolThatFails(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders", "clicks")
+		c.export(c.listing() + " partitions=6 replicas=3 throughput=1MB/s --with orders:retention=1d restore=3d clicks:partitions=12 fraud:throughput=1kB/s fraud:partitions=3")
+		none := map[string]int64{}
+
+		c.write("login", "")
+		output := c.expect(0, "cut", false, none)
+		assert.Regexp(t, "orders is left alone, because kafka-configs.sh has failed", output)
+		assert.NotContains(t, output, "unknown")
+		c.environment = append(c.environment, "COMMAND_CONFIG=login")
+
+		c.write("kafka-topics.sh.fails", "")
+		c.write("read-only", "")
+		assert.Regexp(t, `(?s)orders is left alone.*failed to change.*fraud is left alone.*kafka-topics.sh has failed.*Timed out`, c.expect(0, "cut", false, none))
+		assert.NotContains(t, c.read("calls"), "--create", "a topic that cannot be read may exist")
+		require.NoError(t, os.Remove(filepath.Join(c.dir, "read-only")))
+
+		for _, tool := range []string{"kafka-configs", "kafka-topics"} { // as in Confluent's images
+			require.NoError(t, os.Rename(filepath.Join(c.tools, tool+".sh"), filepath.Join(c.tools, tool)))
+		}
+		c.expect(0, "cut", true, map[string]int64{"orders@retention.ms": dayMs, "fraud@retention.ms": 7 * dayMs})
+		assert.Equal(t, "12 3", c.read("clicks")+" "+c.read("fraud"))
+		restored := map[string]int64{"fraud@retention.ms": 7 * dayMs}
+		c.expect(4, "restore", true, restored)
+
+		c.environment = nil
+		assert.Contains(t, c.expect(0, "cut", false, restored), "BOOTSTRAP_SERVER")
+		c.environment, c.tools = []string{"BOOTSTRAP_SERVER=unused"}, t.TempDir()
+		assert.Contains(t, c.expect(0, "cut", false, restored), "kafka-configs.sh is not on the PATH")
+	})
+}
+
+func TestGuardsATopicChangesWholeOrNotAtAll(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders", "clicks")
+		c.export(twoTopicsOfAWeek + "--with orders:retention=1d orders:retention.bytes=5GB orders:partitions=12 restore=3d")
+		c.set("orders@retention.bytes", 900e9)
+		c.expect(0, "cut", false, map[string]int64{"orders@retention.bytes": 900e9})
+		assert.Equal(t, "6", c.read("orders"))
+
+		c.set("orders@retention.bytes", -1)
+		c.set("orders", 8)
+		cut := map[string]int64{"orders@retention.ms": dayMs, "orders@retention.bytes": 5e9}
+		assert.Contains(t, c.expect(0, "cut", false, cut), "its partition count is 8, and not 6")
+		assert.Equal(t, 1, strings.Count(c.read("calls"), "--alter"))
+	})
+}
+
+func TestGuardsANewPolicyChecksTheLimitsThatItStarts(t *testing.T) {
+	const state = twoTopicsOfAWeek + "state:throughput=1kB/s state:topic.keys=1000 state:retention=30d "
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		for _, tc := range []struct{ policy, key string }{
+			{"compact", ""}, {"compact", "retention.ms"}, {"compact", "retention.bytes"},
+			{"delete", ""}, {"delete", "delete.retention.ms"}, {"delete", "min.compaction.lag.ms"},
+		} {
+			c := newCluster("orders", "state")
+			c.write("state@cleanup.policy", tc.policy+"\n")
+			c.set("state@retention.ms", 30*dayMs)
+			c.export(state + "state:cleanup.policy=" + tc.policy + " --with state:cleanup.policy=delete,compact orders:retention=2d restore=5d")
+			want := "compact,delete"
+			if tc.key != "" {
+				c.set("state@"+tc.key, 3_600_000)
+				want = tc.policy
+			}
+			after := c.overrides()
+			after["orders@retention.ms"] = 2 * dayMs
+			c.expect(0, "cut", tc.key == "", after)
+			assert.Equal(t, want, c.read("state@cleanup.policy"), tc)
+			if tc.key == "" {
+				c.write("state@cleanup.policy", "delete,compact\n")
+				assert.Contains(t, c.expect(0, "cut", true, after), "Nothing to do for state")
+			}
+		}
+	})
+}
+
+func TestGuardsANewTopicThatExistsMustBeAsPlanned(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders")
+		const change = twoTopicsOfAWeek + "--with orders:retention=2d restore=5d fraud:throughput=1kB/s fraud:partitions=12 fraud:retention=30d fraud:replicas="
+		c.export(change + "3")
+		c.set("orders@retention.ms", 2*dayMs)
+		c.set("fraud", 24)
+		assert.Contains(t, c.expect(0, "cut", false, c.overrides()), "its partition count is 24, and not 12")
+		c.set("fraud", 12)
+		assert.Contains(t, c.expect(0, "cut", false, c.overrides()), "its retention.ms is 604800000, and not 2592000000")
+		c.set("fraud@retention.ms", 30*dayMs)
+		assert.Contains(t, c.expect(0, "cut", true, c.overrides()), "Nothing to do for fraud")
+		c.set("fraud@retention.bytes", 1e9)
+		assert.Contains(t, c.expect(0, "cut", false, c.overrides()), "overrides retention.bytes")
+		c.export(change + "2")
+		assert.Contains(t, c.expect(0, "cut", false, c.overrides()), "its replication factor is 3, and not 2")
+	})
+}
+
+func TestGuardsARestoreKeepsItsOverrideUnlessEveryBrokerShowsTheDefault(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders", "clicks")
+		c.export(c.listing() + " partitions=6 replicas=3 throughput=1MB/s --with orders:retention=1d restore=3d")
+		for _, brokers := range []string{"", "All configs for broker 1 are:\n  log.segment.bytes=1 sensitive=false synonyms={}\n"} {
+			c.write("brokers", brokers)
+			c.set("orders@retention.ms", dayMs)
+			assert.Contains(t, c.expect(4, "restore", true, map[string]int64{"orders@retention.ms": 7 * dayMs}), "default is now unknown")
+		}
+		for _, unit := range []string{"hours", "minutes", "ms"} {
+			c.setDefaults(unit, 7*dayMs, 7*dayMs)
+			c.set("orders@retention.ms", dayMs)
+			c.expect(4, "restore", true, map[string]int64{})
+		}
+	})
+}
+
+const oldSnapshot = "../../docs/examples/snapshot.json" // of 2026-10-13
+
+func setEvening(t *testing.T, day string) {
+	now, err := time.Parse(time.DateTime, day+" 18:00:00")
+	require.NoError(t, err)
+	t.Setenv("SOURCE_DATE_EPOCH", fmt.Sprint(now.Unix()))
+}
+
+func TestGuardsACommandFromOldFiguresChecksTheOldValue(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		c := newCluster("orders")
+		c.export(oldSnapshot + " --with orders:retention=8d")
+		c.set("orders@retention.ms", 30*dayMs)
+		c.expect(0, "", false, c.overrides())
+		c.set("orders@retention.ms", 7*dayMs)
+		c.expect(0, "", true, map[string]int64{"orders@retention.ms": 8 * dayMs})
+
+		c.export(oldSnapshot + " --topic orders --with segment.bytes=1GiB")
+		c.expect(0, "", true, map[string]int64{"orders@retention.ms": 8 * dayMs, "orders@segment.bytes": 1 << 30})
+	})
+	setEvening(t, "2026-10-13")
+	_, command, _ := runIn(t, "export", oldSnapshot, "--with", "orders:retention=8d")
+	assert.Regexp(t, `^(# .*\n)*# Change retention.ms of orders from 7 days to 8 days.\nkafka-configs.sh [^#]*retention.ms=691200000\n$`, command)
+}
+
+func TestGuardsTheTimesBesideAnOldScanCountFromToday(t *testing.T) {
+	for _, c := range []struct{ today, times, cutsOn, restoresOn, age string }{
+		{"2026-10-13", "in=0 restore=9d", "2026-10-13", "2026-10-23", ""},
+		{"2026-10-18", "in=0 restore=9d", "2026-10-18", "2026-10-28", "5 days old"},
+		{"2026-10-20", "in=3d restore=6d", "2026-10-23", "2026-10-30", "7 days old"},
+		{"2026-10-20", "in=10d restore=6d", "2026-10-30", "2026-11-06", "7 days old"},
+		{"2027-01-01", "in=0 restore=2027-01-20", "2027-01-01", "2027-01-20", "80 days old"},
+		{"2027-01-01", "in=2027-02-01 restore=9d", "2027-02-01", "2027-02-11", "80 days old"},
 	} {
-		today, err := time.Parse(time.DateTime, c.today+" 18:00:00")
-		require.NoError(t, err)
-		t.Setenv("SOURCE_DATE_EPOCH", fmt.Sprint(today.Unix()))
-		_, script, warnings := runIn(t, strings.Fields("export "+snapshot+" disk=900TB --with throughput=2x for=1d orders:retention=1d "+c.times)...)
-		script = strings.ReplaceAll(script, "\n# ", " ")
-		assert.Contains(t, script, "Cut on "+c.cutsOn, "%v: %s", c, warnings)
-		assert.Equal(t, c.age, regexp.MustCompile(`\d+ days old`).FindString(script), c)
-		assert.Equal(t, strings.Contains(c.times, "2027-01-20"), strings.Contains(script, "-ge 20270120"), c)
+		setEvening(t, c.today)
+		line := oldSnapshot + " disk=900TB --with throughput=2x for=1d orders:retention=1d " + c.times
+		_, script, warnings := runIn(t, strings.Fields("export "+line)...)
+		assert.Regexp(t, fmt.Sprintf(`cut +%s to .*\n.*restore +from %s`, c.cutsOn, c.restoresOn), script, "%v: %s", c, warnings)
+		assert.Contains(t, script, "not_before "+c.restoresOn, c)
+		assert.Equal(t, c.age, regexp.MustCompile(`\d+ days old`).FindString(strings.ReplaceAll(script, "\n# ", " ")), c)
 		for _, date := range regexp.MustCompile(`\b20\d\d-\d\d-\d\d\b`).FindAllString(script, -1) {
 			assert.GreaterOrEqual(t, date, c.today, c)
 		}
+		if testsize.Pick(c.today == "2026-10-20", true) {
+			assert.Regexp(t, `\| Restore \|[^|]*\| `+c.restoresOn, wordsOfScreen(t, "compare "+line+" --format md"), c)
+		}
+	}
+}
+
+// The restore is safe 40 hours after the load starts, which may be at 23:59.
+func TestGuardsEveryOutputHasADayOfTheRestoreThatIsSafeAtAnyHour(t *testing.T) {
+	t.Parallel()
+	const sale = "brokers=3 disk=2.3TB replicas=2 orders:throughput=7MB/s orders:retention=4d orders:partitions=6 " +
+		"--with orders:throughput=4x orders:for=20h in=2030-11-29 orders:retention=1d restore="
+	assert.Equal(t, int64(40*3_600_000), int64(briefOfLine(t, "compare "+sale+"auto").Restore.At-briefOfLine(t, "compare "+sale+"auto").Cut.At))
+	for restore, day := range map[string]string{"auto": "2030-12-02", "40h": "2030-12-02", "2030-12-01": "2030-12-02", "2030-12-02": "2030-12-02", "2030-12-05": "2030-12-05"} {
+		assert.Regexp(t, `Restore \S+ \d+ % from `+day, wordsOfScreen(t, "compare "+sale+restore))
+		report := wordsOfScreen(t, "compare "+sale+restore+" --format md")
+		assert.Regexp(t, fmt.Sprintf(`Restore on %s or later.*\| Restore \|[^|]*\| %[1]s \|.*\| restore \| from %[1]s \|`, day), report)
+		assert.NotContains(t, report, "BOOTSTRAP_SERVER")
+		_, script, _ := runIn(t, strings.Fields("export "+sale+restore)...)
+		assert.Contains(t, script, "not_before "+day, restore)
+	}
+	_, script, _ := runIn(t, strings.Fields("export "+sale+"2030-11-30")...)
+	assert.Contains(t, script, "not_before 2030-12-02", "a typed date that fills a disk")
+	assert.Contains(t, script, "if the load has ended by 2030-11-30")
+}
+
+func TestGuardsTheStepsOfAReassignmentRunTheScriptInOrder(t *testing.T) {
+	t.Parallel()
+	c := &standInKafka{T: t, dir: t.TempDir()}
+	today := c.unevenBrokers()
+	const cut, later = " orders:retention=1d restore=5d", " orders:throughput=1.5x orders:for=1d in=10d"
+	for change, order := range map[string]string{
+		"clicks:retention=4d":               "export --execute moved",
+		"clicks:retention=4d" + cut:         "export cut deleted --execute moved restore",
+		"clicks:retention=4d" + cut + later: "export --execute moved cut restore",
+		"clicks:partitions=8" + cut + later: "export now --execute cut restore",
+	} {
+		_, _, steps := runIn(t, strings.Fields("export "+today+" --format reassignment --with placement=balanced "+change)...)
+		var found []string
+		for _, match := range regexp.MustCompile(`(export) .* > change.sh|sh change.sh (\w+)|records are (deleted), and check|(--execute)`).FindAllStringSubmatch(steps, -1) {
+			found = append(found, strings.Join(match[1:], ""))
+		}
+		assert.Equal(t, order, strings.Join(found, " "), "%s: %s", change, steps)
+	}
+
+	// Here, the export of the configs knows of no move, and would raise the retention at once.
+	_, _, steps := runIn(t, strings.Fields("export "+today+" placement=balanced --format reassignment --with clicks:retention=4d")...)
+	assert.Regexp(t, `(?s)step_moved.*change clicks.*--execute.*sh change.sh moved`, steps)
+}
+
+func TestAKeptScriptIsNoChangeOfAFolder(t *testing.T) {
+	t.Parallel()
+	_, script, _ := runIn(t, strings.Fields("export "+twoTopicsOfAWeek+"--with orders:retention=2d restore=5d fraud:throughput=1kB/s fraud:partitions=3")...)
+	const (
+		topic   = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: orders}\nspec: {partitions: 6, replicas: 3, config: {retention.ms: 604800000}}\n"
+		command = "kafka-configs.sh --bootstrap-server x --alter --entity-type topics --entity-name orders --add-config retention.ms=172800000\n"
+	)
+	base := tree(t, "topics.yaml", topic)
+	for kept, isSkipped := range map[string]bool{script: true, "step=$* failed=0 harm='' refused=''\n" + command: true, command: false} {
+		exit, answer, problems := runIn(t, "compare", tree(t, "topics.yaml", topic, "sale.sh", kept), "--before", base, "brokers=3", "disk=2TB", "orders:throughput=1MB/s")
+		assert.Equal(t, isSkipped, exit == 0 && !strings.Contains(answer+problems, "sale.sh"), answer+problems)
 	}
 }

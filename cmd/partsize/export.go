@@ -36,6 +36,9 @@ then prints a second command, with --format reassignment. Run that first, and
 follow its steps: configs that need space must wait for the moves. Moves need
 the real brokers and racks, as in a snapshot from "partsize scan --save".
 
+A change with restore, with configs that wait for moves, or from figures over a
+day old is a script that checks the old values. Its step show changes nothing.
+
 The retention of __remote_log_metadata is exported as a change of that topic,
 because brokers read their property for it only when they create the topic.
 

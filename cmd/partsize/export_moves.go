@@ -93,8 +93,8 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 		return t.refuse(err, "text")
 	}
 	for i, step := range moves.Steps {
-		if step.Code == moves.Script && step.File != "" { // it is the whole config export
-			moves.Steps[i] = answer.PlacementStep{Text: step.Text, Code: line.command(), Note: strings.TrimSpace("This export prints them. Read its warnings first. " + step.Note)}
+		if step.Code == moves.Script && step.File != "" {
+			moves.Steps[i] = scriptStep(step, moves, change, line)
 		}
 	}
 	err = t.writeExport(moves.Output)
@@ -107,4 +107,18 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 	}
 	fmt.Fprint(t.err, steps)
 	return err
+}
+
+// scriptStep replaces the file of a step by the command that exports it. If other steps run that file, and the command would print another script,
+// the step has the script itself. That is so if only the baseline asks for the moves.
+func scriptStep(step answer.PlacementStep, moves answer.Moves, change answer.Change, line exportLine) answer.PlacementStep {
+	command := line.command()
+	if moves.RunsSteps {
+		configs, err := change.Export(context.Background(), export.KafkaConfigs)
+		if err != nil || !configs.HasStepsOf(moves) {
+			return answer.PlacementStep{Text: step.Text, Code: step.Code, Note: step.Note}
+		}
+		command += " > " + step.File
+	}
+	return answer.PlacementStep{Text: step.Text, Code: command, Note: strings.TrimSpace("Read the warnings of this export first. " + step.Note)}
 }

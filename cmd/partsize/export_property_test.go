@@ -62,7 +62,8 @@ var (
 	exportedPair = regexp.MustCompile(`([a-z]+(?:\.[a-z]+)+)"? *(?:=|: ) *"?([\w-]+)`)
 	jsonSetting  = regexp.MustCompile(`"key": "([^"]+)"[^}]+"after": "([^"]*)"`)
 	reportScript = regexp.MustCompile("(?s)```sh.*?```")
-	reportInput  = regexp.MustCompile("- Specified: .*")
+	scriptLine   = regexp.MustCompile(`step_now\(\) \{\s+change \S+ ([^#]*)`)
+	scriptChange = regexp.MustCompile(`(\S+) \S+ '?([^\s']+)'?`) // a key, its old value, and its new one
 	reportLink   = regexp.MustCompile(`#v=1\S+`)
 )
 
@@ -77,6 +78,9 @@ func exportedConfigs(t *testing.T, format, text string) (all []core.Pair) {
 		linked, err := url.QueryUnescape(reportLink.FindString(text))
 		require.NoError(t, err)
 		text = reportScript.FindString(text) + linked
+	}
+	if line := scriptLine.FindStringSubmatch(text); line != nil {
+		text = scriptChange.ReplaceAllString(line[1], "$1=$2")
 	}
 	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
 		if row, _, known := core.SettingOf(match[1]); known && !row.Own {
@@ -108,8 +112,8 @@ func TestExportHasOnlyValuesThatWereReadOrTyped(t *testing.T) {
 			command := fmt.Sprintf("export %s horizon=1d --topic %s --format %s %s %s=%s", file, log.topic, format, baseline, change.Key, change.Value)
 			_, text, _ := runWords(t, command)
 			exported := exportedConfigs(t, format, text)
-			if specified := reportInput.FindString(text); format == "md" && !slices.Contains(exported, change) { // it lists its input in words
-				assert.Contains(t, specified, fmt.Sprint(hours, " hours"), command)
+			if format == "md" && !slices.Contains(exported, change) { // it has its input, or the table of its script, in words
+				assert.Regexp(t, fmt.Sprintf(`(- Specified: .*|\| %s \|[^|]*\| )%d hours`, key, hours), text, command)
 			} else {
 				assert.Contains(t, exported, change, command)
 			}

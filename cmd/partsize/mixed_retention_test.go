@@ -115,10 +115,10 @@ func TestTheMeanRetentionIsNoSetting(t *testing.T) {
 		assert.LessOrEqual(t, highestShare(cut), used+2, change)
 		assert.Contains(t, plainSpaces(cut.Headline), "deletes records", change)
 		_, script, _ := runWords(t, "export topic.name=orders "+change)
-		for _, found := range regexp.MustCompile(`retention\.ms=(\d+)`).FindAllStringSubmatch(script, -1) {
+		for _, found := range regexp.MustCompile(`retention\.ms[= ](\d{4,})`).FindAllStringSubmatch(script, -1) {
 			assert.Contains(t, []string{fmt.Sprint(days * 86_400_000), fmt.Sprint(7 * 86_400_000)}, found[1], change)
 		}
-		assert.Contains(t, script, fmt.Sprint("retention.ms=", days*86_400_000), change)
+		assert.Contains(t, script, fmt.Sprintf("change orders retention.ms 604800000 %d ", days*86_400_000), change)
 	})
 }
 

@@ -200,7 +200,14 @@ func assertReportHasTheExport(t *testing.T, report string, q handedOver) {
 		assert.NotContains(t, report, "```")
 		return
 	}
-	assert.Contains(t, report, "```sh\n"+script+"```")
+	if strings.HasPrefix(script, "#!") {
+		assert.NotContains(t, report, "```")
+		for _, row := range regexp.MustCompile(`(?m)^#   (.*)$`).FindAllStringSubmatch(script, -1) {
+			assert.Contains(t, wordsOfReport(report), wordsOfReport(regexp.MustCompile(`  +`).ReplaceAllString(row[1], " | ")))
+		}
+	} else {
+		assert.Contains(t, report, "```sh\n"+script+"```")
+	}
 	for line := range strings.Lines(stderr) {
 		warning := strings.TrimPrefix(line, "partsize: warning: ")
 		if date := deadlineOfExport.FindStringSubmatch(warning); date != nil { // the report has it at its top

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
@@ -84,12 +85,16 @@ func TestRealBrokersCutARetentionAndRestoreIt(t *testing.T) {
 	assert.Equal(t, before, c.shell(t, describe))
 }
 
-// The brokers have their default in hours, which no synonym of a topic's retention.ms shows.
+// The brokers have their default in hours, which no synonym of a topic's retention.ms shows. The script logs in with SASL and TLS.
 func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
+	t.Setenv("SOURCE_DATE_EPOCH", fmt.Sprint(time.Now().Unix()))
 	const records, oldest, apart, short = 40, 97 * time.Hour, 2 * time.Hour, 48 * time.Hour
 	c := plannedCluster{kafkatest.Start(t, kafkatest.Options{Brokers: 1, Properties: []string{
 		"log.retention.check.interval.ms=1000", "log.initial.task.delay.ms=0", "log.retention.hours=120",
 	}})}
+	login := c.AddUser(t, "operator")
+	c.Allow(t, "operator", kmsg.ACLResourceTypeCluster, "kafka-cluster", kmsg.ACLOperationDescribeConfigs)
+	c.Allow(t, "operator", kmsg.ACLResourceTypeTopic, "*", kmsg.ACLOperationDescribe, kmsg.ACLOperationCreate, kmsg.ACLOperationAlterConfigs)
 	kafkatest.CreateTopic(t, c.Client, "inherits", [][]int32{{1}}, smallSegments)
 	kafkatest.CreateTopic(t, c.Client, "overrides", [][]int32{{1}}, smallSegments, "retention.ms=864000000")
 	topics := []string{"inherits", "overrides"}
@@ -101,11 +106,11 @@ func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
 	before := c.shell(t, describe)
 	dir := tree(t, "configs.txt", before)
 	exit, script, warnings := runIn(t, strings.Fields("export "+filepath.Join(dir, "configs.txt")+" brokers=1 disk=1TB partitions=1 replicas=1 throughput=1kB/s "+
-		"--with inherits:retention=2d overrides:retention=2d restore=3d new:throughput=1kB/s new:partitions=2")...)
+		"--with inherits:retention=2d overrides:retention=2d restore=3d new:throughput=1kB/s new:partitions=2 new:retention=1d")...)
 	require.Zero(t, exit, warnings)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "cut.sh"), []byte(script), 0o600))
-	step := func(argument string) string { // on any day
-		output := c.shell(t, fmt.Sprintf(`export BOOTSTRAP_SERVER; sh %s/cut.sh %s --force 2>&1 || echo "failed"`, dir, argument))
+	step := func(arguments string) string {
+		output := c.Shell(t, fmt.Sprintf(`BOOTSTRAP_SERVER=%s COMMAND_CONFIG=%s sh %s/cut.sh %s 2>&1 || echo "failed"`, c.Address(1, kafkatest.SASL), login, dir, arguments))
 		t.Log(output)
 		require.NotContains(t, output, "failed")
 		return output
@@ -122,9 +127,11 @@ func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
 		}
 	}
 
+	assert.Regexp(t, `(?s)--entity-name inherits --add-config retention.ms=172800000.*--create --topic new`, step("show"))
+	assert.Equal(t, before, c.shell(t, describe))
 	step("cut")
 	checkRecords()
-	step("restore")
+	step("restore --force")       // before its day
 	after := c.shell(t, describe) // it has the new topic too
 	for block := range strings.SplitSeq(before, "All configs for topic ") {
 		assert.Contains(t, after, block)
@@ -132,7 +139,7 @@ func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
 
 	assert.Contains(t, step("cut"), "Nothing to do for new")
 	c.shell(t, kafkaConfigs+"--alter --entity-type brokers --entity-default --add-config log.retention.ms=43200000")
-	assert.Contains(t, step("restore"), "inherits gets retention.ms=432000000 as an override, because the brokers' default is now 43200000")
+	assert.Contains(t, step("restore --force"), "inherits needs retention.ms=432000000 as an override, because the brokers' default is now 43200000")
 	checkRecords()
 }
 

@@ -104,10 +104,10 @@ func TestGuardsARetentionThatNeverFitsAgainStillHasItsDays(t *testing.T) {
 		assert.InDelta(t, s.peak(s.lasts), number(3), 3, cut)
 
 		_, script, _ := runIn(t, strings.Fields("export "+cut+" --topic clicks")...)
-		assert.Contains(t, script, fmt.Sprintf("# Cut on %s. Do not restore before %s", date(s.starts), date(s.starts+after)), cut)
+		assert.Regexp(t, fmt.Sprintf(`cut +%s to .*\n.*restore +with --force, not before %s`, date(s.starts), date(s.starts+after+1)), script, cut)
 	}
 	_, script, _ := runIn(t, strings.Fields("export brokers=6 disk=4TB replicas=3 disk.used=93% retention=7d --with retention=5d restore=auto --topic clicks")...)
-	assert.Contains(t, script, "# Cut on 2027-01-01.\n", "without a load, the day of the restore changes nothing")
+	assert.Regexp(t, `cut +2027-01-01 to .*\n.*restore +with --force, once the disks have room`, script, "without a load, the day of the restore changes nothing")
 }
 
 func TestGuardsASizeLimitThatEndsKeepsAsLittleAsOneThatStays(t *testing.T) {
@@ -218,9 +218,8 @@ func TestExportOfARestoreSaysWhatTheInputCannotTell(t *testing.T) {
 	require.NoError(t, os.WriteFile(listing, []byte("Topic: clicks\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=864000000\n"+
 		"\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"), 0o600))
 	_, script, _ := runIn(t, "export", listing, "--with", "clicks:retention=3d", "restore=2d")
-	assert.NotContains(t, script, "--delete-config", "an override that the topic has had must stay")
+	assert.Contains(t, script, "change clicks retention.ms 259200000 864000000 ", "an override that the topic has had must stay")
 	assert.Contains(t, script, "inherited")
-	assert.Contains(t, script, "--add-config retention.ms=864000000")
 	_, _, warnings := runIn(t, "export", listing, "--with", "clicks:retention=3d")
 	assert.Contains(t, warnings, "--delete-config retention.ms")
 
@@ -236,7 +235,7 @@ func TestTheTimesOfAChangeAreReadOrRefused(t *testing.T) {
 	const sale = today + "throughput=3x for=4d retention=3d restore=auto "
 	assert.Equal(t, 329*units.Day, briefOfLine(t, sale+"in=2027-11-26").Cut.At)
 	_, report, _ := runIn(t, strings.Fields(sale+"in=2027-11-26 --format md")...)
-	assert.Equal(t, 2, strings.Count(report, "Cut on 2027-11-26. Restore on 2027-12-02"), "the report and its script: %s", report)
+	assert.Regexp(t, `(?s)Cut on 2027-11-26. Restore on 2027-12-03.*\| restore \| from 2027-12-03`, report)
 	assert.Contains(t, report, "throughput.in=2027-11-26")
 	for line, says := range map[string]string{
 		sale + "in=2026-11-26": "has passed",

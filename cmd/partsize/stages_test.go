@@ -117,8 +117,8 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 		assert.NotRegexp(t, `>Without it<`, svg, line)
 
 		_, script, _ := runIn(t, strings.Fields("export "+e.line()+" --topic clicks")...)
-		_, script, _ = strings.Cut(strings.Join(strings.Fields(strings.ReplaceAll(script, "#", "")), " "), "Fullest disk:")
-		script, _, _ = strings.Cut(script, ".")
+		_, script, _ = strings.Cut(script, "Fullest disk\n")
+		script, _, _ = strings.Cut(script, "\n#\n")
 
 		levels, hours := e.expected()
 		require.Len(t, b.Stages, len(levels), "%s: %v", line, b.Stages)
@@ -133,6 +133,9 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 				assert.InDelta(t, hours[s.ID], hour, 1, about)
 			}
 			date := time.Date(2027, 1, 1+int(s.At/units.Day), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+			if !b.Stages[len(b.Stages)-2].NeverFits && strings.Contains(report, "the date allows for a start at any hour") && (s.ID == "restore" || s.ID == "after") {
+				date = max(date, time.Date(2027, 1, 2+e.starts+e.restore, 0, 0, 0, 0, time.UTC).Format(time.DateOnly))
+			}
 			// One row has a restore and the level that it leads to, if there is no load, or if the old retention never fits.
 			last := b.Stages[len(b.Stages)-2:]
 			isMerged := last[0].ID == "restore" && last[1].ID == "after" && (e.lasts == 0 || last[0].NeverFits)
@@ -144,7 +147,8 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 			}
 			if !isMerged || s.ID != "restore" {
 				assert.Regexp(t, `[·▒▶] `+share, screen, about)
-				assert.True(t, e.restore == 0 || s.NeverFits || strings.Contains(script, share), "%s: %s", about, script)
+				isBeforeSteps := s.ID == "today" && e.starts > 0
+				assert.True(t, e.restore == 0 || s.NeverFits || isBeforeSteps || strings.Contains(script, share), "%s: %s", about, script)
 			}
 			if s.ID != "restore" {
 				assert.Contains(t, chart, share, about)
@@ -197,7 +201,7 @@ func TestGuardsARestoreThatNeverFitsShowsTheLevelThatItLeadsTo(t *testing.T) {
 		assert.Regexp(t, `If restored \S+ 91 %`, wordsOfScreen(t, "compare "+today+change))
 		assert.Regexp(t, `\| If restored \|[^|]*\|[^|]*\| 91 % \|`, wordsOfScreen(t, "compare "+today+change+" --format md"))
 		_, script, _ := runIn(t, strings.Fields("export "+today+change)...)
-		assert.Regexp(t, `if restored 91\W%\.`, strings.ReplaceAll(script, "\n# ", " "))
+		assert.Regexp(t, `restore +with --force.*back at 91 % later`, script)
 	}
 }
 

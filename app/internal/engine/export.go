@@ -80,10 +80,11 @@ func (j *job) shownExport(e answer.Exported, err error) view.Export {
 	if err != nil {
 		return view.Export{Warnings: []string{view.Sentence(err.Error())}, Incomplete: true}
 	}
-	v := view.Export{Text: e.On(j.reportDay()).Text, Warnings: e.Warnings, Incomplete: e.Incomplete}
+	v := view.Export{Warnings: e.Warnings, Incomplete: e.Incomplete}
 	if warning := j.oldScan(nil); warning != "" && e.Text != "" {
-		v.Warnings = append([]string{warning}, v.Warnings...)
+		e, v.Warnings = e.Checked(), append([]string{warning}, v.Warnings...)
 	}
+	v.Text = e.On(j.reportDay()).Text
 	for _, u := range e.Undo {
 		v.Undo = append(v.Undo, view.Undo(u))
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -47,8 +48,9 @@ func isBrokerConfig(s inventory.Source) bool {
 	return err == nil && slices.ContainsFunc(kafkaconf.Properties(text.Body), isLogSetting)
 }
 
+// hasCommands is false for a script that Partsize has exported. It is kept for its later steps, and declares no topic.
 func hasCommands(s inventory.Source) bool {
-	return inventory.Detect(s.Data, s.Name) == inventory.FormatCommands
+	return !advice.IsScript(s.Data) && inventory.Detect(s.Data, s.Name) == inventory.FormatCommands
 }
 
 // IsSpreadsheet reports whether a file would be read as a table of topics if it were an argument.

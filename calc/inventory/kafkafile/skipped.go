@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/partsize/partsize/calc/internal/markup/advice"
 )
 
 // This file lists the types of file that cannot configure Kafka. A file of any other type is judged by its content.
@@ -43,11 +45,11 @@ func hasSuffix(name string, suffixes ...string) bool {
 	return slices.ContainsFunc(suffixes, func(suffix string) bool { return strings.HasSuffix(strings.ToLower(name), suffix) })
 }
 
-// MayConfigure is a quick test of a file that is not read. It is false only if the file cannot have a storage setting.
+// MayConfigure is a quick test of a file that is not read. It is false only if the file cannot have a storage setting, or is a script that Partsize has exported.
 //
 //text:no
 func MayConfigure(name string, data []byte) bool {
-	if bytes.IndexByte(data, 0) >= 0 {
+	if bytes.IndexByte(data, 0) >= 0 || advice.IsScript(data) {
 		return false
 	}
 	data = bytes.ToLower(data)

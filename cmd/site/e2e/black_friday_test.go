@@ -66,11 +66,11 @@ func TestBlackFridayWithACutThatEnds(t *testing.T) {
 		p.saveScreenshots("cut-that-ends")
 	}
 
-	dates := fmt.Sprintf("Cut on %s. Restore on %s", date(45), date(51))
+	dates := fmt.Sprintf("Cut on %s. Restore on %s", date(45), date(52))
 	p.click("#export")
 	report := p.export("#export-copy-report")
-	assert.Equal(t, 2, strings.Count(report, dates), "the report and its script: %s", report)
-	assert.Regexp(t, `(?s)\ncut\).*retention.ms=259200000.*\nrestore\).*retention.ms=604800000`, report)
+	assert.Contains(t, report, dates)
+	assert.Regexp(t, `(?s)\| retention.ms \| 7 days \| 3 days \|.*\| restore \| from `+date(52), report)
 
 	p.click("#share")
 	p.wait(`$("#share-link")?.value`)

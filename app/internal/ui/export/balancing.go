@@ -94,10 +94,14 @@ func (b *balancing) notices(p *ui.Page) ui.Node {
 		ui.Each(p.Store.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Store.Plan, out), ui.Each(out.Missing, missing)))
 }
 
-// step draws a step. Of a script it shows the first command, and of any other file the name.
+// step draws a step. Of a script it shows its tables or else the first command, and of any other file the name.
 func (b *balancing) step(p *ui.Page, index int, step view.BalancingStep) ui.Node {
 	commands := commandsOf(step.Code)
 	code := p.Commands(step.Text, commands...)
+	if header, _, _ := strings.Cut(step.Code, "\n\n"); strings.HasPrefix(header, "#!") {
+		_, tables, _ := strings.Cut(header, "\n")
+		commands = []string{tables}
+	}
 	if step.File != "" {
 		code = b.file(index, step.File, commands)
 	}

@@ -30,13 +30,27 @@ var (
 	bareDate = regexp.MustCompile(`^\s*20\d\d(0[1-9]|1[0-2])[0-3]\d\s*$`)
 )
 
-// Calendar returns from when the times of the input count, and whether it has a date.
+// Calendar returns from when the times of the input count, and whether they are shown as dates.
 func (in *Input) Calendar() calendar.Calendar {
 	c := calendar.Calendar{Origin: in.scannedAt(), Today: calendar.Parse(in.Day), HasDate: in.typedDates() != nil}
 	if c.Origin.IsZero() {
 		c.Origin = calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))
 	}
+	c.HasDate = c.HasDate || in.starts != nil && in.starts.after > 0 && in.daysSinceScan() > 0 // its times no longer look as they were typed
 	return c
+}
+
+// daysSinceScan returns the whole days from a scan until the day on which the times were typed, or 0. A block has the same answer every day.
+func (in *Input) daysSinceScan() units.Millis {
+	if in.InBlock {
+		return 0
+	}
+	return calendar.Calendar{Origin: in.scannedAt(), Today: calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))}.Age()
+}
+
+// ScheduledOnDates reports whether the start of a load, and the end of a cut, were typed as dates.
+func (in *Input) ScheduledOnDates() (starts, ends bool) {
+	return in.starts != nil && !in.starts.date.IsZero(), !in.restore.date.IsZero()
 }
 
 // scannedAt returns the zero time without a scan.

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -21,18 +22,31 @@ const (
 
 // RunScript is the step that changes and creates topics.
 func RunScript(script string) Step {
-	return Step{Text: "Run the commands that change the topics, unless you already have.", Code: script, File: "change.sh"}
+	return Step{Text: "Run the commands that change the topics, unless you already have.", Code: script, File: ScriptFile}
 }
 
-// CutConfigs divides the commands for one topic into that of [Export] and that of [ExportPartitions].
-func CutConfigs(script string) (configs, partitions string) {
-	configs, _, _ = strings.Cut(script, "kafka-topics.sh"+exportedServer)
-	return configs, script[len(configs):]
+// SaveScript is the step before those that run a [Script] with [RunStep].
+func SaveScript(script string) Step {
+	return Step{
+		Text: fmt.Sprintf("Save the script that changes the topics as %s.", ScriptFile), Code: script, File: ScriptFile,
+		Note: "Each of its steps checks the old values first. It needs BOOTSTRAP_SERVER as an exported variable.",
+	}
 }
 
-// OnePerLine returns a script as the Code of a step without a file.
-func OnePerLine(script string) string {
-	return strings.TrimSpace(strings.ReplaceAll(script, nextLine, " "))
+// DatedSteps returns those of a cut that follow a reassignment: the cut, if it waits for its day, and the restore.
+func (s Script) DatedSteps() (steps []Step) {
+	if !slices.Contains(s.StepNames(), StepRestore) {
+		return nil
+	}
+	if s.IsLater {
+		steps = append(steps, Step{Text: fmt.Sprintf("Cut the retention (%s).", s.when(StepCut)), Code: RunStep(StepCut), Note: "This deletes records."})
+	}
+	return append(steps, Step{Text: fmt.Sprintf("Restore the old retention (%s).", s.when(StepRestore)), Code: RunStep(StepRestore)})
+}
+
+// AddsPartitions reports whether the commands for one topic have that of [ExportPartitions].
+func AddsPartitions(commands string) bool {
+	return strings.Contains(commands, "kafka-topics.sh"+exportedServer)
 }
 
 // ChangedValue returns words such as "retention.ms of topic orders from 7 days to 8 days".

@@ -194,26 +194,40 @@ func ExportInherit(topic string, settings []Setting) string {
 // CreateKeepsExisting is the condition of [ExportCreate].
 const CreateKeepsExisting = "If a topic already exists, --create leaves it unchanged, even if its settings differ from the plan."
 
-// ExportCreate returns the command that creates a topic unless it exists. An empty count is left to the brokers.
-//
-//text:no
-func ExportCreate(topic, partitions, replicas string, configs []core.Pair) string {
-	counts := "--topic " + quote.Shell(topic)
-	if partitions != "" {
-		counts += " --partitions " + partitions
-	}
-	if replicas != "" {
-		counts += " --replication-factor " + replicas
-	}
-	return create(counts, configs)
+// NewTopic is a topic to create. An empty count is left to the brokers.
+type NewTopic struct {
+	Name, Partitions, Replicas string
+	Brokers                    [][]int32 // of each partition, or nil
+	Configs                    []core.Pair
 }
 
+// flags returns those of kafka-topics.sh after the name: the counts, and then each config. Kafka refuses counts beside an assignment.
+//
 //text:no
-func create(flags string, configs []core.Pair) string {
-	lines := []string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists", flags}
-	for _, c := range configs {
-		lines = append(lines, "--config "+quote.Shell(c.Key+"="+c.Value))
+func (t NewTopic) flags() []string {
+	var counts []string
+	if t.Partitions != "" {
+		counts = append(counts, "--partitions "+t.Partitions)
 	}
+	if t.Replicas != "" {
+		counts = append(counts, "--replication-factor "+t.Replicas)
+	}
+	if t.Brokers != nil {
+		counts = []string{assignmentFlag(t.Brokers)}
+	}
+	flags := []string{strings.Join(counts, " ")}
+	for _, c := range t.Configs {
+		flags = append(flags, "--config "+quote.Shell(c.Key+"="+c.Value))
+	}
+	return flags
+}
+
+// ExportCreate returns the command that creates a topic unless it exists.
+//
+//text:no
+func ExportCreate(t NewTopic) string {
+	lines := slices.Concat([]string{"kafka-topics.sh" + exportedServer + " --create --if-not-exists"}, t.flags())
+	lines[1] = strings.TrimSpace("--topic " + quote.Shell(t.Name) + " " + lines[1])
 	return strings.Join(lines, nextLine) + "\n"
 }
 

@@ -4,9 +4,6 @@ import (
 	"encoding/json"
 	"strconv"
 	"strings"
-
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/markup/quote"
 )
 
 // Step is one step of carrying out a placement.
@@ -33,13 +30,6 @@ func ReassignmentFile(plan []Assignment) string {
 	return `{"version":1,"partitions":[` + "\n" + strings.Join(lines, ",\n") + "\n]}\n" //text:no
 }
 
-// ExportCreateOn is [ExportCreate] with the brokers of each partition. Kafka refuses counts beside them.
-//
-//text:no
-func ExportCreateOn(topic string, brokers [][]int32, configs []core.Pair) string {
-	return create("--topic "+quote.Shell(topic)+" "+assignmentFlag(brokers), configs)
-}
-
 // ExportPartitionsOn is [ExportPartitions] with the brokers of all partitions. The tool ignores those of the existing ones.
 func ExportPartitionsOn(topic string, brokers [][]int32) string {
 	return strings.TrimSuffix(ExportPartitions(topic, int64(len(brokers))), "\n") + nextLine + assignmentFlag(brokers) + "\n"
@@ -62,7 +52,7 @@ func joinIDs(ids []int32, separator string) string {
 	return strings.Join(texts, separator)
 }
 
-// CheckCreation shows whether [ExportCreateOn] has had its effect.
+// CheckCreation shows whether new topics have got their [NewTopic.Brokers].
 func CheckCreation() Step {
 	return Step{
 		Text: "Check that the replicas of each partition match its command.",

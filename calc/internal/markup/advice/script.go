@@ -7,245 +7,272 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/internal/base/regexp"
+	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 )
 
-// This file has the script that checks before it changes. It may be run weeks after it was written, or for a topic that nobody has read.
-// It is made from settings, and not from commands, so each change of a retention limit gets its check.
+// This file has the steps of the script that checks before it changes. It may be run weeks after it was written, or for a topic that nobody
+// has read. It is made from settings, and not from commands, so each change gets its check.
 
-// Script is the commands of a change. If it has a cut that ends, its argument selects a step. Otherwise it takes none.
+// Script is the commands of a change, in steps that its argument selects.
 type Script struct {
 	Topics []ScriptTopic
 	// IsLater reports that the cut waits for its day, so the rest of the change is a step of its own.
 	IsLater bool
 	Days    CutDays
+	// CutLevels and RestoreLevels are the fullest disk at those steps, in words. Each may be "".
+	CutLevels, RestoreLevels string
+	Cautions                 string   // lines of comment that precede the tables
+	Notes                    []string // sentences that follow them
 }
 
-// ScriptTopic is what a script does to one topic. A retention limit only changes if the topic has its value of Before.
+// ScriptTopic is what a script does to one topic. Its configs only change if each has its value of Before.
 type ScriptTopic struct {
 	Name string
 	// Cut is the lower retention limits that end, and Lasting all other configs. The restore removes the override of an Inherited limit.
 	Cut, Lasting []Setting
-	// Export is the plain commands for the topic. The script takes only that of kafka-topics.sh, and runs it if the topic has fewer than
-	// Partitions, or does not exist.
-	Export     string
-	Partitions int
+	Enforced     []core.Pair   // the limits that Lasting brings into force without changing them
+	Waits        bool          // Lasting must follow a reassignment
+	Known        effect.Config // today's values
+
+	Created    *NewTopic        // nil for a topic that exists
+	Partitions *AddedPartitions // may be nil
+}
+
+// AddedPartitions is a higher partition count.
+type AddedPartitions struct {
+	Before, After int
+	Brokers       [][]int32 // as in [ExportPartitionsOn], or nil
 }
 
 // CutDays is the dates of a cut that ends, such as 2027-11-26. A step that has no day to run on needs [Force].
 type CutDays struct {
-	Cut     string // the first day of a cut that IsLater
-	LastCut string // "" if the cut has no last day
-	Restore string // the first day of the restore
+	Cut, LastCut string
+	Restore      string // the first day of the restore; "" if the old retention never fits
+	Lowest       string // then the day before which a restore does more harm, or ""
+	LoadEnds     string // the last day on which a load may end, or ""
 }
 
-// Force is the second argument, with which a step runs on any day. It overrides no other check.
-const Force = "--force" //text:no
+// The steps of a script.
+//
+//text:no
+const (
+	StepNow     = "now"
+	StepCut     = "cut"
+	StepMoved   = "moved"
+	StepRestore = "restore"
+)
+
+// ScriptFile is the name under which commands expect a [Script].
+const ScriptFile = "change.sh"
+
+// RunStep returns the command for a step.
+func RunStep(name string) string { return "sh " + ScriptFile + " " + name } //text:no
 
 // IsRetentionLimit reports whether a topic config limits the time or the size for which records stay.
 func IsRetentionLimit(key string) bool {
 	return strings.HasSuffix(key, "retention.ms") || strings.HasSuffix(key, "retention.bytes")
 }
 
-// Usage returns the sentences that say how to run a script with steps. isSafe reports that some day is safe for the restore.
-func (s Script) Usage(isSafe bool) string {
-	cut, restore := "Run it with the argument cut.", "To end the cut, run it with restore."
-	if s.hasFirstStep() {
-		cut = "Run it today with the argument now, for the rest of the change. Later, run it with cut."
-	}
-	if !isSafe {
-		restore = fmt.Sprintf("End the cut only once the disks have room, with restore %s.", Force)
-	}
-	return textfmt.Sentences("Keep this script.", cut, restore)
+// scriptStep is one step, with a line for each of its topics.
+type scriptStep struct {
+	name  string
+	lines []scriptLine
 }
 
-func (s Script) hasFirstStep() bool {
-	return s.IsLater && slices.ContainsFunc(s.Topics, func(t ScriptTopic) bool { return len(t.Lasting) > 0 || t.layout() != "" })
+// scriptLine is a topic with only what one step does to it.
+type scriptLine struct {
+	ScriptTopic
+	isRestore bool
 }
 
-func (t ScriptTopic) layout() string {
-	_, command := CutConfigs(t.Export)
-	return command
+// StepNames returns the steps in the order in which they are run.
+func (s Script) StepNames() (names []string) {
+	for _, step := range s.steps() {
+		names = append(names, step.name)
+	}
+	return names
 }
 
-// Text returns the script. It tries every topic, and fails if one has failed or was left alone.
-//
-//text:no
-func (s Script) Text() string {
-	var w scriptWriter
-	if !slices.ContainsFunc(s.Topics, func(t ScriptTopic) bool { return len(t.Cut) > 0 }) {
-		w.lastingStep("''", s.Topics)
-		return w.text("without an argument")
-	}
-	arguments := "cut or restore"
-	if s.hasFirstStep() {
-		arguments = "now, cut or restore"
-		w.lastingStep("now", s.Topics)
-	}
-	w.datedStep("cut", s.cutRefusals(), func() {
-		for _, t := range s.Topics {
-			if s.IsLater {
-				w.alter(t.Name, t.Cut)
-			} else { // in one command, because a part of a topic's configs can delete records that the whole keeps
-				w.alter(t.Name, slices.Concat(t.Cut, t.Lasting))
-				w.layOut(t)
+// Losing returns the topics of which a step can delete records.
+func (s Script) Losing(name string) (topics []string) {
+	for _, step := range s.steps() {
+		for _, l := range step.lines {
+			if step.name == name && l.deletes() {
+				topics = append(topics, l.Name)
 			}
 		}
-	})
-	w.datedStep("restore", s.restoreRefusals(), func() {
-		for _, t := range s.Topics {
-			w.restore(t)
-		}
-	})
-	return w.text("with the argument " + arguments)
+	}
+	return topics
 }
 
-// refusal is the harm that a step does unless today compares with a day in some way. Without a day, it always applies.
-type refusal struct{ unless, day, harm string }
-
-//text:no
-func (s Script) cutRefusals() (all []refusal) {
-	if day := s.Days.Cut; s.IsLater && day == "" {
-		all = append(all, refusal{harm: "The cut is meant for a later day. Today, it deletes records sooner than needed."})
-	} else if s.IsLater {
-		all = append(all, refusal{"-ge", day, fmt.Sprintf("The cut is planned for %s. Today, it deletes records sooner than needed.", day)})
+// steps divides the change. As far as the days permit, a topic's configs stay in one line, because a part of them can delete records that the
+// whole keeps.
+func (s Script) steps() []scriptStep {
+	first, moved, cut, restore := scriptStep{name: StepNow}, scriptStep{name: StepMoved}, scriptStep{name: StepCut}, scriptStep{name: StepRestore}
+	for _, t := range s.Topics {
+		today := t
+		if t.Waits {
+			today.Lasting, today.Enforced = nil, nil
+			moved.add(scriptLine{ScriptTopic: ScriptTopic{Name: t.Name, Known: t.Known, Lasting: t.Lasting, Enforced: t.Enforced}})
+		}
+		onlyCut := ScriptTopic{Name: t.Name, Known: t.Known, Cut: t.Cut}
+		if s.IsLater {
+			today.Cut = nil
+			cut.add(scriptLine{ScriptTopic: onlyCut})
+		} else if t.Cut != nil {
+			first.name = StepCut
+		}
+		first.add(scriptLine{ScriptTopic: today})
+		restore.add(scriptLine{onlyCut, true})
 	}
-	if day := s.Days.LastCut; day != "" {
-		all = append(all, refusal{"-le", day, fmt.Sprintf("The last day for the cut was %s. Today, it deletes records that the old retention should keep.", day)})
+	return slices.DeleteFunc([]scriptStep{first, moved, cut, restore}, func(step scriptStep) bool { return step.lines == nil })
+}
+
+func (s *scriptStep) add(l scriptLine) {
+	if l.Name = cmp.Or(l.Name, PlaceholderTopic); l.settings() != nil || l.Created != nil || l.Partitions != nil {
+		s.lines = append(s.lines, l)
+	}
+}
+
+// settings returns the configs that the line sets.
+func (l scriptLine) settings() (all []Setting) {
+	if !l.isRestore {
+		return slices.Concat(l.Cut, l.Lasting)
+	}
+	for _, s := range l.Cut {
+		all = append(all, Setting{Key: s.Key, Before: s.After, After: s.Before, Remove: s.Inherited})
 	}
 	return all
 }
 
-//text:no
-func (s Script) restoreRefusals() []refusal {
-	if day := s.Days.Restore; day != "" {
-		return []refusal{{"-ge", day, fmt.Sprintf("The restore is planned for %s. An earlier one can fill the disks.", day)}}
-	}
-	return []refusal{{harm: "This script has no safe day for the restore. The old retention can fill the disks."}}
-}
-
-// scriptWriter collects the steps of a script, and notes the functions that they call.
-type scriptWriter struct {
-	steps   strings.Builder
-	called  []string
-	isDated bool // of the current step
-}
-
-// call returns a call of one of [scriptFunctions].
-func (w *scriptWriter) call(function string, args ...string) string {
-	if !slices.Contains(w.called, function) {
-		w.called = append(w.called, function)
-	}
-	return Command(function, args...)
-}
-
-//text:no
-func (w *scriptWriter) text(usage string) string {
-	text := startOfScript
-	for _, f := range scriptFunctions {
-		if slices.Contains(w.called, f.name) {
-			text += f.name + "() {" + f.body + "}\n"
+// deletes reports whether the line can delete records that the topic retains with the values that it checks for.
+func (l scriptLine) deletes() bool {
+	var settings []Setting
+	for _, s := range l.settings() { // a removed override leaves its value of After too
+		if s.Before == AnyValue {
+			s.Before = ""
 		}
+		settings = append(settings, Setting{Key: s.Key, Before: s.Before, After: s.After})
 	}
-	return text + startOfSteps + w.steps.String() + fmt.Sprintf(endOfScript, usage)
+	return EffectOf(l.Known, settings...).Loss == effect.Retained
 }
 
-func (w *scriptWriter) write(commands string) { w.steps.WriteString(nested(commands)) }
+// Text returns the script. A step tries every topic, and fails if it has left one alone.
+//
+//text:no
+func (s Script) Text() string {
+	var text strings.Builder
+	steps := s.steps()
+	text.WriteString("#!/bin/sh\n" + s.header(steps))
+	fmt.Fprintf(&text, "\nsteps=%s\n", quote.Shell(strings.Join(s.StepNames(), " ")))
+	for _, step := range steps {
+		fmt.Fprintf(&text, "\nstep_%s() {\n", step.name)
+		for _, guard := range s.guards(step.name) {
+			text.WriteString("  " + guard + "\n")
+		}
+		for _, l := range step.lines {
+			text.WriteString("  " + l.code() + "\n")
+		}
+		text.WriteString("}\n")
+	}
+	return text.String() + "\n" + scriptFunctions
+}
 
-func nested(text string) (lines string) {
-	for line := range strings.Lines(text) {
-		lines += "  " + line
+// SameSteps reports whether the texts of two scripts differ only in the comment at their start.
+func SameSteps(a, b string) bool {
+	_, a, _ = strings.Cut(a, "\n\n")
+	_, b, _ = strings.Cut(b, "\n\n")
+	return a == b
+}
+
+// guards returns the lines with which a step refuses its changes on a wrong day. If it has none left to make, the day does not matter.
+//
+//text:no
+func (s Script) guards(step string) (lines []string) {
+	notBefore := func(day, harm string) string {
+		if day == "" {
+			return Command("no_day", harm)
+		}
+		return Command("not_before", day, harm)
+	}
+	if step == StepRestore {
+		return []string{notBefore(s.Days.Restore, "The old retention can fill the disks.")}
+	}
+	if step == StepCut && s.IsLater {
+		lines = append(lines, notBefore(s.Days.Cut, "An earlier cut deletes records sooner than needed."))
+	}
+	if step == StepCut && s.Days.LastCut != "" {
+		lines = append(lines, Command("not_after", s.Days.LastCut, "A later cut deletes records for nothing."))
 	}
 	return lines
 }
 
-// lastingStep writes a step for any day. pattern matches its arguments.
+// code returns the calls of [scriptFunctions] for the line, with its values in words.
 //
 //text:no
-func (w *scriptWriter) lastingStep(pattern string, topics []ScriptTopic) {
-	w.isDated = false
-	w.steps.WriteString(pattern + ")\n")
-	for _, t := range topics {
-		w.alter(t.Name, t.Lasting)
-		w.layOut(t)
+func (l scriptLine) code() string {
+	if l.Created != nil {
+		return Command("create", l.Name) + " " + strings.Join(l.Created.flags(), " ")
 	}
-	w.write(";;\n")
-}
-
-// datedStep writes a step that refuses its changes on a wrong day. If it has none left to make, the day does not matter.
-//
-//text:no
-func (w *scriptWriter) datedStep(argument string, refusals []refusal, writeChanges func()) {
-	w.isDated = refusals != nil
-	w.steps.WriteString(argument + ")\n")
-	for _, r := range refusals {
-		condition := ""
-		if r.day != "" {
-			condition = fmt.Sprintf("[ \"$(date +%%Y%%m%%d)\" %s %s ] ||\n  ", r.unless, strings.ReplaceAll(r.day, "-", ""))
+	var calls, changes []string
+	if settings := l.settings(); settings != nil {
+		args := []string{l.Name}
+		for _, s := range settings {
+			after := inScript(s.Key, s.After)
+			if s.Remove {
+				after = defaultPrefix + after
+			}
+			args = append(args, s.Key, inScript(s.Key, s.Before), after)
+			changes = append(changes, spelledValue(s.Key, s.Before)+" to "+spelledValue(s.Key, s.After))
 		}
-		w.write(fmt.Sprintf("[ \"$#\" = 2 ] || %sharm='%s'\n", condition, r.harm))
-	}
-	writeChanges()
-	w.write(";;\n")
-}
-
-// guard writes a command that runs only after a check.
-//
-//text:no
-func (w *scriptWriter) guard(check, command string) {
-	if w.isDated {
-		check += " && " + w.call("due")
-	}
-	w.write(check + " && {\n" + nested(strings.TrimSuffix(command, "\n")+" || failed=1\n") + "}\n")
-}
-
-// has returns the check for some settings.
-//
-//text:no
-func (w *scriptWriter) has(topic string, settings []Setting) string {
-	args := []string{topic}
-	for _, s := range settings {
-		before := s.Before
-		if !IsRetentionLimit(s.Key) {
-			before = AnyValue
+		for _, p := range l.Enforced {
+			args = append(args, p.Key, p.Value, sameValue)
 		}
-		args = append(args, s.Key, before, s.After)
+		calls = append(calls, Command("change", args...))
 	}
-	return w.call("has", args...)
+	if p := l.Partitions; p != nil {
+		call := Command("add_partitions", l.Name, strconv.Itoa(p.Before), strconv.Itoa(p.After))
+		if p.Brokers != nil {
+			call += " " + assignmentFlag(p.Brokers)
+		}
+		calls = append(calls, call)
+	}
+	code := strings.Join(calls, " && ")
+	if l.Name == core.MetadataTopicName { // it must outlast the records of every tiered topic
+		code += " || return"
+	}
+	if changes != nil {
+		code += " # " + core.Printable(strings.Join(changes, "; "))
+	}
+	return code
 }
 
-func (w *scriptWriter) alter(topic string, settings []Setting) {
-	if topic = cmp.Or(topic, PlaceholderTopic); len(settings) > 0 {
-		w.guard(w.has(topic, settings), Export(topic, settings))
+// inScript returns a value as the script reads it from Kafka, which keeps the policies in the order in which they were set.
+func inScript(key, value string) string {
+	if key == conf.CleanupPolicy.String() && conf.PolicyIn(value) == conf.Compact|conf.Delete {
+		return (conf.Compact | conf.Delete).String()
 	}
+	return value
 }
 
-//text:no
-func (w *scriptWriter) layOut(t ScriptTopic) {
-	if command := t.layout(); command != "" {
-		w.guard(w.call("lacks", regexp.QuoteMeta(cmp.Or(t.Name, PlaceholderTopic)), strconv.Itoa(max(t.Partitions, 1))), command)
-	}
-}
-
-// restore writes the end of a cut. Without its override, a topic gets the brokers' default, which may have been lowered since.
-//
-//text:no
-func (w *scriptWriter) restore(t ScriptTopic) {
-	var old, removed []Setting
-	var inherits []string
-	for _, s := range t.Cut {
-		old = append(old, Setting{Key: s.Key, Before: s.After, After: s.Before})
-		removed = append(removed, Setting{Key: s.Key, After: s.Before, Remove: s.Inherited})
-		if s.Inherited {
-			inherits = append(inherits, w.call("inherits", s.Key, s.Before))
+// title says which steps delete records, or is "".
+func title(steps []scriptStep) string {
+	var deleting []string
+	for _, step := range steps {
+		if slices.ContainsFunc(step.lines, scriptLine.deletes) {
+			deleting = append(deleting, step.name)
 		}
 	}
-	if inherits == nil {
-		w.alter(t.Name, old)
-		return
+	switch {
+	case deleting == nil:
+		return ""
+	case len(steps) == 1:
+		return DeletesComment
 	}
-	topic := cmp.Or(t.Name, PlaceholderTopic)
-	w.guard(w.has(topic, old), fmt.Sprintf("if %s; then\n%s%s\n%sfi", strings.Join(inherits, " && "),
-		nested(Export(topic, removed)), otherwise, nested(Export(topic, old))))
+	return comment(fmt.Sprintf(textfmt.Plural(len(deleting), "The step %s can DELETE RECORDS permanently.", "The steps %s can DELETE RECORDS permanently."),
+		textfmt.And(deleting)))
 }

@@ -44,7 +44,7 @@ func (c *Cluster) findEvent() *brief.Event {
 		s := &e.Stages[i]
 		s.NeverFits = s.Kind == usage.StageRestore && e.Restore.Outcome == brief.RestoreNever
 		if days := c.Disks.Scenario.Input.Calendar(); days.HasDate && !e.HidesTime(*s) {
-			s.Date = days.DayAfter(s.At)
+			s.Date = e.DateOf(*s, days)
 		}
 	}
 	peak, cut, end := e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut), c.outlook.end

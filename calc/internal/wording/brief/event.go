@@ -3,7 +3,6 @@ package brief
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -170,6 +169,9 @@ func (e *Event) note(w Words, s usage.Stage) Phrase {
 	case s.Kind == usage.StageCut && 0 < e.BelowUntil && e.BelowUntil <= e.Anyway.Within:
 		return w.Say("if it stays, above %s after %s", e.Limit, format.RoundedDown(e.BelowUntil))
 	}
+	if s.Date != "" && s.Kind == usage.StageRestore && e.hasDayOfRestore() {
+		return w.Say("from %s", s.Date)
+	}
 	if s.Date != "" && e.Stages.Starts() == 0 {
 		return w.Say("on %s", s.Date)
 	}
@@ -251,23 +253,28 @@ func (e *Event) Alarm(w Words) Part {
 	return w.Say("the usage is above the %s limit in spite of the change", e.Limit)
 }
 
-// Levels returns the sentence with the level of each stage, for a text that has no table. It is empty for disks without a size.
-func (e *Event) Levels(w Words) Phrase {
-	var levels []Part
-	for i := 0; i < len(e.Stages); i++ {
-		s := e.Stages[i]
-		label := strings.ToLower(e.Label(w, s))
-		if after := e.refillOf(s); after != nil {
-			s, i = *after, i+1
-		}
-		if s.Used > 0 && s.Size > 0 && !s.NeverFits { // the level at which such a restore starts says nothing of its harm
-			levels = append(levels, w.Say("%s %s", label, format.Share(s.Used, s.Size)))
-		}
+// LevelsOfSteps returns the fullest disk at the cut and at the restore, for the table of a script. Both are empty for disks without a size.
+func (e *Event) LevelsOfSteps(w Words) (cut, restore Phrase) {
+	share := func(s *usage.Stage) string { return format.Share(s.Used, s.Size) }
+	before := cmp.Or(e.Stages.Of(usage.StageStart), e.Stages.Of(usage.StageToday))
+	if before == nil || before.Used == 0 || before.Size == 0 {
+		return cut, restore
 	}
-	if levels == nil {
-		return Phrase{}
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil {
+		cut = w.Say("%s, and %s at the peak", share(before), share(peak))
+	} else if lowered := e.Stages.Of(usage.StageCut); lowered != nil {
+		cut = w.Say("from %s to %s", share(before), share(lowered))
 	}
-	return w.Say("fullest disk: %s", w.Join(", ", levels...))
+	switch at, after := e.Stages.Of(usage.StageRestore), e.Stages.Of(usage.StageAfter); {
+	case at != nil && e.refillOf(*at) != nil:
+		restore = w.Say("back at %s later", share(after))
+	case at == nil || at.NeverFits: // the level at which such a restore starts says nothing of its harm
+	case after != nil:
+		restore = w.Say("%s, and %s later", share(at), share(after))
+	default:
+		restore = w.Say("%s", share(at))
+	}
+	return cut, restore
 }
 
 // FillsAt sets [Event.Full], whose words then count from the load.

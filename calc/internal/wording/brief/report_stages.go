@@ -22,7 +22,7 @@ func (r *report) stages() {
 	for _, s := range e.Stages {
 		var date string
 		if !e.HidesTime(s) {
-			date = r.dayAfter(s.At)
+			date = e.DateOf(s, r.calendar())
 		}
 		label, when := e.Label(w, s), text(format.SpellOut(e.When(w, s).String()))
 		if after := e.refillOf(s); after != nil && s.NeverFits { // it is no plan, so its row has the level to which it would lead
@@ -63,6 +63,9 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 	}
 	if len(steps) > most {
 		notes = append(notes, textfmt.Count(len(steps)-most, "more change", "more changes"))
+	}
+	if s.Kind == usage.StageRestore && e.DateOf(s, r.calendar()) != r.dayAfter(s.At) {
+		notes = append(notes, "the date allows for a start at any hour")
 	}
 	if s.Kind == usage.StageStart && e.Deletes > 0 {
 		notes = append(notes, say(w.Say("today, that would be about %s", e.Deletes)))

@@ -88,18 +88,21 @@ func (g *Guide) stops(c Configs) Stops {
 	return *c.Stops
 }
 
-// scriptStep is the commands before the moves. A part of the config export is listed here, because no other output has it alone.
-func (g *Guide) scriptStep(c Configs) advice.Step {
+// scriptSteps returns the commands before the moves.
+func (g *Guide) scriptSteps(c Configs) (steps []advice.Step) {
 	step := advice.RunScript(c.Script)
-	if c.After != "" {
-		step = advice.Step{Text: "Make these changes before the move.", Code: c.Script}
+	if c.HasSteps() {
+		if steps = append(steps, advice.SaveScript(c.Script)); c.Before == "" {
+			return steps
+		}
+		step = advice.Step{Text: "Make the changes that precede the move.", Code: c.Before}
 	}
 	step.Note = textfmt.Sentences(lossOf(c.Losing), ProducersLast(c.NewTopics))
 	filling := g.stops(c).Script
 	if filling != nil && g.Full == units.Never {
 		step.Note = textfmt.Sentences("The move prevents the full disk, so do not delay it.", step.Note)
 	}
-	return filling.before(step)
+	return append(steps, filling.before(step))
 }
 
 // moveSteps returns the steps of the moves, and then the configs that have waited for them.
@@ -115,7 +118,7 @@ func (g *Guide) moveSteps(c Configs) []advice.Step {
 		return steps
 	}
 	last := advice.Step{
-		Text: "Only when every move is complete, change these configs.", Code: c.After,
+		Text: "Only when every move is complete, change the configs that have waited.", Code: c.After,
 		Note: textfmt.Sentences("They come last, so that they cannot fill a disk while the move waits or runs.", lossOf(c.LosingAfter)),
 	}
 	if g.endsWayBack(c) {

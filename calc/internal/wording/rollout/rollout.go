@@ -238,20 +238,27 @@ func (g *Guide) Level(l cluster.Level) string {
 
 // Configs is the part of a change that is no move.
 type Configs struct {
-	Script     string // the commands that come before the moves
-	Deletes    bool   // they shrink today's data
-	After      string // the commands that follow the moves
+	// Script is the export of the topics. Unless it has steps, all of it comes before the moves.
+	Script string
+	// Before and After run its steps before the moves and after them. Each may be "". Dated are its steps for later days.
+	Before, After string
+	Dated         []advice.Step
+
+	Deletes    bool   // the commands before the moves shrink today's data
 	Stops      *Stops // may be nil
 	Grows      bool   // After needs space
 	NeedsDisks bool   // it does, and the figures are for larger disks
 
-	Losing, LosingAfter []string // the topics that can lose records by Script, and by After
+	Losing, LosingAfter []string // the topics that can lose records before the moves, and by After
 	NewTopics           []string
 
 	Minimums []advice.Minimum        // after the script
 	Later    map[string]int          // the values of min.insync.replicas that need the new replicas, by topic
 	Owners   map[string]advice.Owner // by topic
 }
+
+// HasSteps reports whether the script needs an argument.
+func (c Configs) HasSteps() bool { return c.After != "" || c.Dated != nil }
 
 // ConfigWarnings returns what the configs of the moved topics add to [Guide.Warnings].
 func (g *Guide) ConfigWarnings(c Configs) []string {
@@ -304,7 +311,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 		return nil
 	}
 	if c.Script != "" {
-		steps = append(steps, g.scriptStep(c))
+		steps = append(steps, g.scriptSteps(c)...)
 	}
 	if g.Freed > 0 && g.Copies > 0 {
 		steps = append(steps, advice.AwaitDeletion(g.Level(g.Now)))
@@ -317,6 +324,7 @@ func (g *Guide) Steps(c Configs) (steps []advice.Step) {
 	if g.isEmptied() {
 		steps = append(steps, advice.CheckEmptied(brokerNames(g.Removed), g.Removed, g.RemovedListLogs, g.KeepsCanary))
 	}
+	steps = append(steps, c.Dated...)
 	if g.Removed != nil {
 		steps[0].Note = textfmt.Sentences(steps[0].Note,
 			fmt.Sprintf("These steps are only a part of the removal. First read its checklist at %s", advice.RemoveBrokerManual))
