@@ -30,7 +30,9 @@ type Measured struct {
 type Account struct {
 	// Sized has the topics whose size is known, and the disks. It is nil for an instance, which has no disks to top up.
 	Sized *usage.Used
-	Other OtherData
+	// Unsized has the sorted names of the existing topics that are somewhere within Other; see [IsUnsized].
+	Unsized []string
+	Other   OtherData
 	// Rise is what today's logs explain of disk.growth.
 	Rise OwnRise
 	// Excess is what the sized topics store, if that contradicts the used space. Otherwise it is 0.
@@ -66,6 +68,14 @@ func NewAccount(m Measured, today *Description, merge func(Account) (*Descriptio
 // divide returns the part of the account that needs no simulation of the other data.
 func (m Measured) divide(today *Description) (a Account) {
 	existing := BesideDiskUsage(today, m.Other)
+	existing.Topics = slices.DeleteFunc(existing.Topics, func(t Topic) bool {
+		lacksSize := today.lacksSize(&t)
+		if lacksSize {
+			a.Unsized = append(a.Unsized, t.Name)
+		}
+		return lacksSize
+	})
+	slices.Sort(a.Unsized)
 	sized, expired := storedToday(existing)
 	stored := sized.Total()
 	if m.Levels != nil {

@@ -111,7 +111,7 @@ func KeysAssumed(r *Result) bool {
 			return i != internalClass && !classes[i].staysEmpty(&t) && !classes[i].keysBounded && assumesKeys(&classes[i].scenario)
 		})
 		d := r.layout.runner.d
-		return assumes && (d.isWritten(&t) || !areSmall(d, []*Topic{&t})) // without writes, it keeps its measured size with any keys
+		return assumes && !IsUnsized(d, &t) && (d.isWritten(&t) || !areSmall(d, []*Topic{&t})) // without writes, it keeps its measured size with any keys
 	})
 }
 

@@ -307,14 +307,17 @@ func moves(before, after *state) bool {
 // nothing is known about the size.
 //
 // A topic without a figure counts with its measured size. It also counts with its figure on the other side, unless it may be
-// smaller: to remove a limit frees no space, and to add one needs none, unless it replaces compaction.
+// smaller: to remove a limit frees no space, and to add one needs none, unless it replaces compaction. A topic within disk.used adds
+// nothing to that. If it has a size limit, the cluster bounds what it can gain.
 func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, counted bool) {
 	if s.profiles != nil {
 		return s.profiles, true
 	}
 	overhead := usage.OverheadOf(s.input.Given)
 	each := overhead.On(s.sizeLimit)
-	if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
+	if s.isUnsized {
+		each = 0
+	} else if !s.hasSizeLimit && other != nil && other.figure().addsUp() {
 		keptAsLong := !s.hasTimeLimit || other.hasTimeLimit && other.atOneMBPerSecond() <= s.atOneMBPerSecond()
 		if isAfter || keptAsLong && (!s.log.Compact || other.log.Compact) {
 			each = other.figure().Bytes / units.Bytes(other.Replication*s.Partitions)
@@ -335,7 +338,7 @@ func (l *layout) profilesOf(s, other *state, isAfter bool) (profiles []int, coun
 		}
 		profiles[i] = l.flat[size]
 	}
-	return profiles, each > 0 || s.measured != nil
+	return profiles, each > 0 || s.measured != nil || s.hasSizeLimit
 }
 
 // place returns a topic's partitions that keep their brokers, followed by those that the controller places. before is the

@@ -37,11 +37,14 @@ func (r *Result) RaisesUsage() bool {
 	if lowersQuota || r.steps.Len() > 0 || d == nil {
 		return d != nil || lowersQuota || r.mayAdd()
 	}
-	return d.Exceeded || r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || d.grows && d.After.Peak-d.Before.Peak > d.After.Size/negligibleShare ||
+	return d.Exceeded || r.some((*Topic).growsInUsedSpace) || r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || d.grows && d.After.Peak-d.Before.Peak > d.After.Size/negligibleShare ||
 		r.some(func(t *Topic) bool {
 			return t.mayGrow() || t.keepsLonger() || t.growsFromUnknown() || t.Before.Basis == Throughput && t.after != nil && t.after.Partitions > t.before.Partitions
 		})
 }
+
+// growsInUsedSpace reports whether a topic within disk.used may need more space, which no level includes.
+func (t *Topic) growsInUsedSpace() bool { return t.after != nil && t.after.isUnsized && t.grows() }
 
 // RaisesSomeTopic reports whether some topic needs more space, even if others free as much.
 func (r *Result) RaisesSomeTopic() bool { return r.Disk != nil && r.Disk.grows }
@@ -51,7 +54,7 @@ func (r *Result) MayHideChange() bool { return len(r.change.Gaps) > 0 }
 
 // HasOnlyLooseLimits reports whether the disks are above the usage limit only at size limits that were as loose before. Those predict nothing.
 func (r *Result) HasOnlyLooseLimits() bool {
-	return r.Disk != nil && !r.Disk.Exceeded && !r.simulated && r.Disk.above(r.Disk.Fullest)
+	return r.Disk != nil && !r.Disk.Exceeded && !r.simulated && !r.hasUsedSpace && r.Disk.above(r.Disk.Fullest)
 }
 
 // JudgedBy gives the disks the sizes that autoscaling reaches in a comparison of the [Result.Sides].
@@ -103,7 +106,7 @@ func (r *Result) namingUncounted(d brief.Draft) brief.Draft {
 	d.Bars, d.Rows = slices.Clone(d.Bars), slices.Clone(d.Rows)
 	for _, bars := range [][]brief.Bar{d.Bars, d.Rows} {
 		for i, bar := range bars {
-			if bar.Side == brief.WithTheChange {
+			if bar.Side == brief.WithTheChange && (bar.Status != brief.Fails || !r.some((*Topic).growsInUsedSpace)) { // else its date is "at the latest"
 				bars[i].Note = noted(bar.Note)
 			}
 		}

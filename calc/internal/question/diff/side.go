@@ -36,6 +36,7 @@ type state struct {
 	input core.Input
 	// hasOwnThroughput reports whether a file specifies the throughput.
 	hasOwnThroughput bool
+	isUnsized        bool   // disk.used includes it; see [cluster.IsUnsized]
 	was              *state // the topic before the change; nil on the old side, and for a new topic
 
 	simulation
@@ -93,8 +94,9 @@ func newSide(c *scenario.Cluster, configs map[string]*config) (*side, error) {
 		}
 		own = append(own, configs[key])
 		_, measuredRate := cluster.OriginOf(c.Description, &t, "topic.produce")
+		isUnsized := cluster.IsUnsized(c.Description, &t)
 		for n := range max(t.Count, 1) {
-			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != ""}
+			one := &state{Topic: t, config: configs[key], input: in, measured: t.Present, hasOwnThroughput: measuredRate || t.Place.Path != "", isUnsized: isUnsized}
 			if t.Count > 1 {
 				one.Name = fmt.Sprintf("%s-%d", t.Name, n+1)
 				one.Count = 1
@@ -173,7 +175,7 @@ func shareThroughput(before, after *state) {
 		return
 	}
 	_ = to.Set("topic.produce", "0/s") // marks it as specified
-	to.Produce, to.Skew = from.Produce, from.Skew
+	to.Produce, to.Skew, to.isUnsized = from.Produce, from.Skew, from.isUnsized
 	if to.Skew.Kind == cluster.Weights && to.Partitions != from.Partitions {
 		to.Skew = cluster.Skew{}
 	}

@@ -104,7 +104,7 @@ func (s *side) describing(topics []*state) *cluster.Description {
 
 // isSimulated reports whether a topic has a throughput, and either a horizon or a steady state to simulate.
 func (s *state) isSimulated(on *side) bool {
-	return s.HasThroughput() && (on.Description.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
+	return s.HasThroughput() && !s.isUnsized && (on.Description.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
 }
 
 // sizeOf adds up the settled peaks of all replicas of some partitions. The result leaves room for differences.

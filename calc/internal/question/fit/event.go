@@ -52,6 +52,7 @@ func (c *Cluster) findEvent() *brief.Event {
 	case peak != nil:
 		if end != nil && end.At > 0 && end.At <= peak.At+r.span && peak.Used >= end.Ceiling.Of(peak.Size) {
 			e.FillsAt(r.withinInterval(end.At, end.Ceiling.Of(peak.Size)), end.Ceiling)
+			e.Full.IsLatest = end.IsLatest
 		}
 		e.Deletes = r.delta.FreedLater()
 	case cut != nil:

@@ -59,7 +59,7 @@ func (h *headline) findNewDate() {
 		case fact.hasOneDate:
 			f.Fact = newDate{FillsUp: full}
 		case h.leadsWithLoss && fact.IsTight && fact.Above.Beside(fact.Full) != nil: // the headline has no room for both dates
-			f.Fact = newDate{limit: h.Say("%s is above the %s limit after %s", fact.Disk, fact.Above.Limit, format.Date(fact.Above.At))}
+			f.Fact = newDate{limit: fact.passesLimit(h.Words, fact.Disk)}
 			if fact.Full != units.Never {
 				f.Then = FillsWithChange(full)
 			}
@@ -136,10 +136,20 @@ func (f FullAt) needsLongPause() bool { return f.Ceiling.Proviso == usage.IfLong
 
 // after returns words such as "after 44 d instead of 22".
 func (f FullAt) after(w Words, date string) Phrase {
+	when := w.Say("after %s", date)
 	if f.during != "" {
-		return w.Say("%s", f.during)
-	} else if f.instead == "" {
-		return w.Say("after %s", date)
+		when = w.Say("%s", f.during)
 	}
-	return w.Say("after %s instead of %s", date, f.instead)
+	if when = latestIf(w, f.IsLatest, when); f.instead != "" && f.during == "" {
+		return w.Say("%s instead of %s", when, f.instead)
+	}
+	return when
+}
+
+// latestIf marks a date that leaves out some growth.
+func latestIf(w Words, isLatest bool, when Phrase) Phrase {
+	if isLatest {
+		return w.Say("%s at the latest", when)
+	}
+	return when
 }

@@ -19,6 +19,7 @@ type ObservedGrowth struct {
 	IsChanged bool         // the dates are those of a changed cluster
 	// StaysAbove reports that the disk is above the limit today, and that the change never takes it below.
 	StaysAbove bool
+	AreLatest  bool // as [FullAt.IsLatest]
 
 	namesNoGrowth bool // a sentence beside it does
 	hasOneDate    bool // see [ObservedGrowth.Headline]
@@ -39,7 +40,7 @@ func (o ObservedGrowth) Phrase(w Words) Phrase {
 	case o.IsTight && o.IsAtLimit:
 		return w.Say("%s is at the %s limit today, and %s, %s", o.Disk, o.Above.Limit, o.condition(w), then)
 	case (o.IsTight || !isPlain) && above != nil:
-		fact = w.Say("%s is above the %s limit after %s", o.Disk, o.Above.Limit, format.Date(o.Above.At))
+		fact = o.passesLimit(w, o.Disk)
 		if o.Full != units.Never {
 			fact = w.Say("%s, and %s", fact, then)
 		}
@@ -49,7 +50,14 @@ func (o ObservedGrowth) Phrase(w Words) Phrase {
 	return w.Say("%s, %s", o.condition(w), fact)
 }
 
-func (o ObservedGrowth) fullAt() FullAt { return FullAt{At: o.Full, Ceiling: o.Threshold.Ceiling} }
+func (o ObservedGrowth) fullAt() FullAt {
+	return FullAt{At: o.Full, Ceiling: o.Threshold.Ceiling, IsLatest: o.AreLatest}
+}
+
+// passesLimit returns the clause with the date of the usage limit.
+func (o ObservedGrowth) passesLimit(w Words, subject Part) Phrase {
+	return latestIf(w, o.AreLatest, w.Say("%s is above the %s limit after %s", subject, o.Above.Limit, format.Date(o.Above.At)))
+}
 
 func (o ObservedGrowth) condition(w Words) Part {
 	switch {
@@ -81,7 +89,7 @@ func (o ObservedGrowth) Headline() Finding {
 	case o.IsAtLimit:
 		limit = w.Say("the usage is at the %s limit today", o.Above.Limit)
 	case o.Above.Beside(o.Full) != nil:
-		limit = w.Say("the usage is above the %s limit after %s", o.Above.Limit, format.Date(o.Above.At))
+		limit = o.passesLimit(w, w.Say("the usage"))
 	case o.Above.At == 0 && !o.IsChanged:
 		limit = w.Say("the usage is above the %s limit today", o.Above.Limit)
 	case o.StaysAbove:

@@ -182,6 +182,7 @@ type FullAt struct {
 	Within      bool // At is only the end of the interval in which it fills up
 	Now         bool // it was full when it was measured
 	Reassigning bool // At is 0, because the disk receives replicas
+	IsLatest    bool // the figures leave out a topic that may grow
 	// Ceiling is what the disk reaches then, if that is not its size.
 	Ceiling usage.Ceiling
 
