@@ -46,6 +46,7 @@ var figureForms = []string{
 	"compare throughput=13MB/s retention=3d partitions=72 replicas=3 brokers=3 log.dirs=2 disk=4TB --with *volumes=COUNT",
 	"compare a:throughput=2MB/s b:throughput=6MB/s c:throughput=1MB/s c:retention=20d retention=1d partitions=12 replicas=3 brokers=6 disk=3TB " +
 		"--with a:retention=7d b:retention=7d *brokers=COUNT --for retention",
+	"compare brokers=6 disk=8TB disk.used=60% replicas=3 retention=7d throughput=15MB/s clicks:throughput=4MB/s --with throughput=18MB/s *retention=DAYS",
 }
 
 func drawValues(random *rand.Rand, text string) string {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -22,6 +23,8 @@ type Measured struct {
 	// Other is the name of the topic that stands for the other data. IsCounted reports that the user has typed its partitions.
 	Other     string
 	IsCounted bool
+	// Total is the throughput of all topics together, or 0.
+	Total measured.PerDay
 	// KnowsTrend reports that the user has entered the growth of the usage, or confirmed that it is steady.
 	KnowsTrend bool
 }
@@ -33,6 +36,8 @@ type Account struct {
 	// Unsized has the sorted names of the existing topics that are somewhere within Other; see [IsUnsized].
 	Unsized []string
 	Other   OtherData
+	// Total is [Measured.Total]. A merge then ignores [TotalKey], because a change of it is a factor.
+	Total measured.PerDay
 	// Rise is what today's logs explain of disk.growth.
 	Rise OwnRise
 	// Excess is what the sized topics store, if that contradicts the used space. Otherwise it is 0.
@@ -42,6 +47,8 @@ type Account struct {
 // OtherData is what the sized topics leave of the used space.
 type OtherData struct {
 	Bytes units.Bytes // of all replicas, without the overhead, which the simulation adds again; 0 if they leave nothing
+	// Rate is its part of [Account.Total], or 0 if only Bytes implies a throughput.
+	Rate measured.PerDay
 	// Mean is its retention, if the measurements contradict the setting.
 	Mean usage.MeanRetention
 	// Like has the replicas and the retention that it has unless a setting says otherwise.
@@ -68,6 +75,7 @@ func NewAccount(m Measured, today *Description, merge func(Account) (*Descriptio
 // divide returns the part of the account that needs no simulation of the other data.
 func (m Measured) divide(today *Description) (a Account) {
 	existing := BesideDiskUsage(today, m.Other)
+	a.Total, a.Other.Rate = m.Total, rateLeft(m.Total, existing)
 	existing.Topics = slices.DeleteFunc(existing.Topics, func(t Topic) bool {
 		lacksSize := today.lacksSize(&t)
 		if lacksSize {
@@ -89,11 +97,15 @@ func (m Measured) divide(today *Description) (a Account) {
 		a.Excess = stored
 	}
 	rest := m.Used - stored
-	if rest <= m.Used/1000 { // that is only a rounding error
-		return a
+	if roundingError := m.Used / 1000; rest <= roundingError {
+		if a.Other.Rate <= m.Total/20 {
+			a.Other.Rate = 0
+			return a
+		}
+		rest = max(roundingError, units.MiB) // something receives those writes, and is still growing
 	}
 	i := slices.IndexFunc(today.Topics, func(t Topic) bool { return t.Name == m.Other })
-	a.Other.IsOneTopic = m.IsCounted && i >= 0 && HasRealPartitions(today, &today.Topics[i])
+	a.Other.IsOneTopic = m.IsCounted && i >= 0 && (a.Other.Rate > 0 || HasRealPartitions(today, &today.Topics[i]))
 	if a.Other.IsOneTopic && stored == 0 && !m.OfInstance && m.Levels == nil {
 		rest = inWholeReplicas(rest, &today.Topics[i], BrokersOf(today))
 	}

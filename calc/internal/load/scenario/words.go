@@ -150,6 +150,9 @@ func (in *Input) withAverages(settings []core.Pair) []core.Pair {
 func (in *Input) shareTotals(settings []core.Pair, typed map[int]core.Pair) []core.Pair {
 	isShared := false
 	for _, i := range slices.Sorted(maps.Keys(typed)) {
+		if in.words.equalTopics == 0 && totalIn(settings[i]) > 0 && names.HasKey(settings, UsedKey) { // its account divides the total
+			continue
+		}
 		settings[i] = in.shareOf(typed[i], settings[i])
 		isShared = isShared || settings[i].Key == "topic.produce"
 	}

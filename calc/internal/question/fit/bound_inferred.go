@@ -26,7 +26,7 @@ func (b bounded) inferred(follows *doubt) doubt {
 		Rate: b.Inferred.Rate, AtLeast: b.Inferred.IsRate, BesideTopics: cluster.HasNamedTopics(b.today, b.changed), WithReplicas: !b.knowsReplicas(),
 	}
 	d.more, d.clause, d.gap = max(d.more-follows.more, 0), clause, b.throughputGap()
-	if clause.BesideTopics { // a throughput without a name is refused beside them
+	if clause.BesideTopics { // the topics would also show which data the change reaches
 		d.gap = topicsGap()
 	}
 	return d

@@ -1,0 +1,111 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/partsize/partsize/calc/conf/keyset"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/notation"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file reads a throughput without a name beside [UsedKey] as that of all topics together. No topic inherits it, and the remainder gets
+// what the named topics leave.
+
+// findTotal returns the setting with that total, and the cluster without it. Otherwise it returns no setting, and the whole cluster. name is
+// that of the remainder.
+func (s *Scenario) findTotal(name string) (total core.Pair, _ *cluster.Merged) {
+	in := &s.Input
+	loads := without(slices.Concat(in.Settings, in.forAll), func(p core.Pair) bool {
+		isLoad := notation.IsLoad(p) || keyset.OwnRates.Has(names.WithoutTopic(p.Key))
+		return !isLoad || names.HasTopic(p.Key) && names.TopicOf(p.Key) != name
+	})
+	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || s.usedScope() == provider.ReservedStorage {
+		return total, s.mergeAll(false)
+	}
+	// In a link or a plan, topic.produce has always been the default of each topic.
+	isOfEach := in.Document != nil || in.link != nil || in.words.equalTopics > 0 || in.selectsOwnSettings()
+	if isOfEach && loads[0].Key != cluster.TotalKey {
+		return total, s.mergeAll(false)
+	}
+	bare := *s
+	bare.Input.Settings = without(in.Settings, func(p core.Pair) bool { return p == loads[0] })
+	merged := bare.mergeAll(false)
+	named := cluster.BesideDiskUsage(merged.Description, name)
+	if len(named.Topics) == 0 && loads[0].Key != cluster.TotalKey || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
+		return total, s.mergeAll(false)
+	}
+	return loads[0], merged
+}
+
+// selectsOwnSettings reports whether the settings without a name are for the selected topic.
+func (in *Input) selectsOwnSettings() bool { return in.Selected != "" && !in.SharesSettings }
+
+// totalIn returns the bytes of a throughput without a name, in any notation. It is 0 for any other setting.
+func totalIn(p core.Pair) measured.PerDay {
+	if names.HasTopic(p.Key) {
+		return 0
+	}
+	if r, err := notation.Read(p.Key, p.Value); err == nil {
+		p = r.Pair
+	}
+	if p.Key != "topic.produce" && p.Key != cluster.TotalKey {
+		return 0
+	}
+	rate, err := cluster.ParseTotal(p.Value)
+	if err != nil { // the question reports an invalid one
+		return 0
+	}
+	return measured.Over(units.Bytes(rate.Amount()), rate.Per())
+}
+
+// asTotal returns [diskUsage.total] under the key that no topic inherits.
+func (u diskUsage) asTotal() core.Pair { return core.Pair{Key: cluster.TotalKey, Value: u.total.Value} }
+
+// nameTotal gives the total that key. Without a remainder, it describes no topic of its own.
+func (in *Input) nameTotal() {
+	if in.used.total.Key == "" {
+		return
+	}
+	in.Settings = replaced(in.Settings, in.used.total, in.used.asTotal())
+	if in.used.Topic == "" && in.typedTopics.hasUnnamed {
+		in.Topics, in.typedTopics.hasUnnamed = without(in.Topics, func(name string) bool { return name == cluster.DefaultTopic }), false
+	}
+}
+
+// replaced returns some settings with another one in the place of one of them.
+func replaced(settings []core.Pair, old, now core.Pair) []core.Pair {
+	if i := slices.Index(settings, old); i >= 0 {
+		return slices.Replace(slices.Clone(settings), i, i+1, now)
+	}
+	return settings
+}
+
+// changesTotal reports whether a setting of a change gives the total of the account another value.
+func (in *Input) changesTotal(p core.Pair) bool {
+	return in.used.Account.Total > 0 && (p.Key == cluster.TotalKey || !in.selectsOwnSettings()) && totalIn(p) > 0
+}
+
+// factorOf returns the multiple of one throughput that another is.
+func factorOf(rate, today measured.PerDay) string {
+	return notation.FactorText(intmath.MulDivUp(int64(rate), 1000, int64(today)), 1000)
+}
+
+// WithTotalsNamed returns the typed settings of the scenario and of a change in the form that keeps their meaning in a plan. A total has
+// [cluster.TotalKey] there, and a change of it is a factor.
+func (s *Scenario) WithTotalsNamed(typed, changes []core.Pair) (_, _ []core.Pair) {
+	if s.Input.used.Account.Total == 0 {
+		return typed, changes
+	}
+	typed = append(without(typed, func(p core.Pair) bool { return totalIn(p) > 0 }), s.Input.used.asTotal())
+	if !slices.ContainsFunc(changes, s.Input.changesTotal) {
+		return typed, changes
+	}
+	f := s.With(nil, changes).Input.factors[""]
+	return typed, append(without(changes, s.Input.changesTotal), core.Pair{Key: names.Throughput, Value: notation.FactorText(f.Num, f.Den)})
+}
