@@ -1,8 +1,10 @@
 package fit
 
 import (
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has what an answer says about the existing topics of unknown size, which its figures count within disk.used.
@@ -15,8 +17,21 @@ func (b bounded) exposed() doubt {
 	}
 	missing := ThroughputGap(names, true)
 	d := doubt{more: b.judge(b.Exposure.Most, b.disk).more, gap: ListedGap(missing.Missing, "", missing.Next)}
-	d.clause, d.gap.OfToday = b.Say("the change does not enlarge %s", cluster.TopicList(names)), true
+	d.clause, d.gap.OfToday = b.Say("the size of %s stays the same", cluster.TopicList(names)), true
 	return d
+}
+
+// tolerableGain returns the weakest form of that condition for some room on the fullest disk, or "" without any.
+func (b bounded) tolerableGain(exposed doubt, room units.Bytes) string {
+	if room < b.worst.Size/100 {
+		return ""
+	}
+	var most units.Bytes
+	for _, extent := range b.Exposure.Most {
+		most = intmath.Add(most, extent.Settled())
+	}
+	gain := b.Units.Down(units.Bytes(intmath.MulDiv(int64(most), int64(room), int64(exposed.more))))
+	return b.Say("if the change adds at most %s to %s", gain, cluster.TopicList(b.Exposure.Bounded)).String()
 }
 
 // noteShrunk says that the figures leave out what a change frees of them.
