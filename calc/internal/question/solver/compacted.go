@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -85,4 +86,36 @@ func (s *solver) askForKeys(topic string) *cluster.Problem {
 	}
 	return &cluster.Problem{Topic: topic, Setting: "record.keys", Text: fmt.Sprintf("topic %q is compacted, so its size depends on the number "+
 		"of distinct keys; set %s (or record.keys per partition), or set horizon to size for a fixed time", topic, key)}
+}
+
+// growsByUnknownKeys reports whether only its missing key count limits a topic. Without a throughput, it counts at today's size, if it has
+// one, and the answer is for the other topics.
+func (s *solver) growsByUnknownKeys(t *cluster.Topic) bool {
+	return cluster.LacksKeys(s.topics, t) && !cluster.LogOf(s.topics, t).Delete
+}
+
+// hasOnlyCompactedSizes reports whether all topics are of that kind, and have a measured size.
+func (s *solver) hasOnlyCompactedSizes() bool {
+	isOther := func(t cluster.Topic) bool { return t.Present == nil || s.written(&t) || !s.growsByUnknownKeys(&t) }
+	return len(s.topics.Topics) > 0 && !slices.ContainsFunc(s.topics.Topics, isOther)
+}
+
+// keysOfUnmeasured returns the gap for the first such topic among some that has no size. It returns nil without one.
+func (s *solver) keysOfUnmeasured(open []*cluster.Topic) []gap.Gap {
+	i := slices.IndexFunc(open, func(t *cluster.Topic) bool { return t.Present == nil && s.growsByUnknownKeys(t) })
+	if i < 0 {
+		return nil
+	}
+	keys := fit.TopicKeysGap(open[i].Name, true).Gap
+	if s.hasIgnoredSizeLimit(open[i]) {
+		keys.Says = fmt.Sprintf("Kafka ignores retention.bytes on the compacted %s.", cluster.TopicList([]string{open[i].Name}))
+	}
+	return []gap.Gap{keys}
+}
+
+// hasIgnoredSizeLimit reports whether the user may think that retention.bytes bounds a topic which is only compacted. A service's default
+// does not count, because the user did not set it.
+func (s *solver) hasIgnoredSizeLimit(t *cluster.Topic) bool {
+	log := cluster.LogOf(s.topics, t)
+	return log.Compact && !log.Delete && log.RetentionBytes >= 0 && !s.service.IsDefault(t, "retention.bytes")
 }

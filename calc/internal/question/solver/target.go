@@ -102,6 +102,8 @@ func (s *solver) openTarget(topics topicStates, typed []core.Pair) (Target, erro
 	canSolveLimit := hasHardware && topics.deleting
 	canBeSized := topics.limited || !topics.idle // by a throughput, or by a retention setting such as retention.bytes
 	switch {
+	case hasHardware && !running && s.hasOnlyCompactedSizes():
+		return "", noRetentionToSolve()
 	case noLoad && !canSolveLimit && !running:
 		// Errors about the hardware would only distract from the missing load. A running cluster still gets a target below, which
 		// decides what [solver.checkThroughput] asks for.
@@ -137,10 +139,14 @@ func (s *solver) targetForHardware(topics topicStates) (Target, error) {
 	case s.checkThroughput() != nil:
 		return "", nil // only the throughput is asked for: with it, the CLI checks whether the disks fit
 	case !topics.deleting:
-		return "", scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
+		return "", noRetentionToSolve()
 	}
 	return "", scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
 		"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
+}
+
+func noRetentionToSolve() error {
+	return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
 }
 
 // checkStorage is [solver.checkHardware] for the disk, or for the storage of a service that reserves it by the size limits.
