@@ -12,7 +12,7 @@ func (j *job) askForLoads(v *view.Plan) {
 	if j.Plan.Extracts == nil || v.Status == answer.StatusOK || view.HasVolume(j.Plan.Cluster) {
 		return
 	}
-	hasLoad := len(j.Plan.Cluster.Only(view.UsedKey, "cluster.produce")) > 0
+	hasLoad := len(j.Plan.Cluster.Only(view.UsedKey, view.TotalKey)) > 0
 	for row := range j.Plan.Topics {
 		if view.HasVolume(j.valuesOf(row)) {
 			hasLoad = true

@@ -296,8 +296,8 @@ func (s *Store) ForgetTopic(was int) {
 	})
 }
 
-// withdrawSteady removes the confirmation that the usage is steady, if an edit has changed what was measured.
-func withdrawSteady(plan, before *view.Document) {
+// withdrawSteady removes the confirmation that the usage is steady, if an edit has changed what was measured. It reports whether it has.
+func withdrawSteady(plan, before *view.Document) bool {
 	measurements := func(d *view.Document) (all view.Pairs) {
 		d = cmp.Or(d.Baseline, d)
 		for _, row := range d.Topics {
@@ -305,8 +305,26 @@ func withdrawSteady(plan, before *view.Document) {
 		}
 		return append(all, d.Cluster.Only(view.UsedKey, view.DiskGrowth)...)
 	}
-	if before.Cluster.Get(view.SteadyKey) != "" && !slices.Equal(measurements(plan), measurements(before)) {
+	isOutdated := before.Cluster.Get(view.SteadyKey) != "" && !slices.Equal(measurements(plan), measurements(before))
+	if isOutdated {
 		plan.Cluster = plan.Cluster.Without(view.SteadyKey)
+	}
+	return isOutdated
+}
+
+// WithdrewSteady reports whether an edit has removed that confirmation, and the user has not repeated it.
+func (s *Store) WithdrewSteady() bool { return s.notes.withdrewSteady }
+
+// keepTotal keeps today's throughput of the used space a total when the first of today's topics is named. That topic would otherwise inherit it.
+func keepTotal(plan, before *view.Document) {
+	if plan.Baseline == nil || before.Baseline == nil || view.TopicsOf(before.Baseline) != nil || view.TopicsOf(plan.Baseline) == nil {
+		return
+	}
+	if today := plan.Baseline.Cluster; today.Get(view.UsedKey) == "" || today.Get(PerTopic) == "" {
+		return
+	}
+	for _, side := range []*view.Document{columnsOf(plan).baseline(), plan} {
+		side.Cluster = side.Cluster.With(view.TotalKey, side.Cluster.Get(PerTopic)).Without(PerTopic)
 	}
 }
 

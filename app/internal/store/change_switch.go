@@ -22,6 +22,8 @@ type planNotes struct {
 	AsideToday string `json:"aside_today,omitempty"`
 	// LacksUnit reports that the user has typed a value that [UnitProblem] refuses. In a link, it would have a meaning.
 	LacksUnit bool `json:"lacks_unit,omitempty"`
+
+	withdrewSteady bool // see [Store.WithdrewSteady]; it is not stored
 }
 
 // EmptyChange returns a change of which nothing is entered.

@@ -38,7 +38,7 @@ var smallerUnits = map[string]struct {
 
 // readLike names the setting whose units another key has.
 var readLike = map[string]string{
-	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", "cluster.produce": PerTopic, view.DurationKey: "horizon", view.StartKey: "horizon",
+	view.EachDisk: "disk", "storage": "disk", "disk.max": "disk", view.TotalKey: PerTopic, view.DurationKey: "horizon", view.StartKey: "horizon",
 	view.RestoreKey: "horizon",
 }
 

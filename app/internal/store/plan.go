@@ -91,7 +91,8 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 	plan.Topics = slices.Clone(plan.Topics)
 	edit(&plan)
 	updateChoice(&plan, s.Plan)
-	withdrawSteady(&plan, s.Plan)
+	keepTotal(&plan, s.Plan)
+	withdrew := withdrawSteady(&plan, s.Plan) || s.notes.withdrewSteady && plan.Cluster.Get(view.SteadyKey) == ""
 	if gesture == "" { // a field is incomplete while the user types
 		dropIdleTimes(&plan, s.Plan)
 	}
@@ -101,6 +102,7 @@ func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
 		s.remember(gesture)
 		s.setPlan(plan)
 		s.Edited, s.unkept, s.notes.LacksUnit = true, true, lacksUnit(&plan)
+		s.notes.withdrewSteady = withdrew
 	}
 	s.forgetTyped(gesture)
 }

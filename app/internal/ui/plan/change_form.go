@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/browser"
-	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/link"
@@ -186,7 +185,7 @@ func (v *View) foldedPairs() []pair {
 	}
 	shown := slices.Concat(above, keysOf(pairs))
 	if v.offersRate() {
-		shown = append(shown, store.PerTopic)
+		shown = append(shown, v.rateKey())
 	}
 	for _, key := range []string{link.Service, link.Plan} {
 		if !v.change.Entry(view.ClusterRow, key).IsChanged() {
@@ -280,7 +279,7 @@ func (v *View) goToColumn(name string) {
 		t.kept[row] = true
 		t.opened[row] = t.opened[row] || !slices.Contains(lineKeys, key)
 		t.expanded[row] = t.expanded[row] || !slices.Contains(slices.Concat(lineKeys, countKeys), key)
-	case key == store.PerTopic && v.offersRate():
+	case key == v.rateKey() && v.offersRate():
 	case key == replicas:
 		t.opened[row] = true
 	case !slices.Contains(slices.Concat(firstScreenKeys, keysOf(v.maximumPairs())), key):

@@ -53,9 +53,19 @@ func (v *View) changeTopics() ui.Node {
 // offersRate reports whether the line of all topics has a field for today's throughput, which shows what the used space consists of.
 // Beside topics, it has one only if that value counts. Once the setting has had a Try, it keeps its line in the fold.
 func (v *View) offersRate() bool {
-	t, e := &v.table, v.change.Entry(view.ClusterRow, store.PerTopic)
+	t, e := &v.table, v.change.Entry(view.ClusterRow, v.rateKey())
 	t.hasTriedRate, t.hasRateToday = t.hasTriedRate || e.IsChanged(), t.hasRateToday || e.Today != ""
 	return v.change.IsTyped() && (view.TopicsOf(v.plan) == nil || t.hasRateToday) && !t.hasTriedRate
+}
+
+// rateKey returns the setting of that field. Beside today's topics and a used space, it is their total, unless the plan has a default for each.
+func (v *View) rateKey() string {
+	today := v.change.Today(view.ClusterRow)
+	isDivided := v.change.IsTyped() && today.Get(view.UsedKey) != "" && view.TopicsOf(v.plan.Baseline) != nil
+	if today.Get(store.PerTopic) == "" && (isDivided || today.Get(view.TotalKey) != "") {
+		return view.TotalKey
+	}
+	return store.PerTopic
 }
 
 // allTopicsPairs returns the throughput, the retention and the replicas of all topics.
@@ -66,7 +76,7 @@ func (v *View) allTopicsPairs() []pair {
 	rate.Today.IsOutput, rate.Try.UnitOf = true, v.answer.RateToday
 	switch today := v.change.Today(view.ClusterRow); {
 	case v.offersRate():
-		rate.Today = v.clusterPair(store.PerTopic, optional).Today
+		rate.Today = v.clusterPair(v.rateKey(), optional).Today
 		rate.Try.UnitOf = cmp.Or(rate.Today.Text, rate.Try.UnitOf)
 	case !hasTopics && today.Get(store.PerTopic) != "":
 		rate.Today.Placeholder = view.Clip(today.Get(store.PerTopic))

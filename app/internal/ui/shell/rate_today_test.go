@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
+	"github.com/partsize/partsize/app/internal/view"
 )
 
 func TestTodaysThroughputIsOptional(t *testing.T) {
@@ -52,5 +53,29 @@ func TestAThroughputAboveTheUsedSpaceHasAButtonForMixedRetentions(t *testing.T) 
 		assert.Contains(t, v.text("sentence"), "full after", change)
 		v.click("Some topics keep less")
 		assert.Regexp(t, `(?s)fits.*stays 3\.2.days on average`, v.text("sentence"), change)
+	}
+}
+
+func TestAnEditThatWithdrawsAConfirmationSaysSo(t *testing.T) {
+	t.Parallel()
+	const withdrawn = "confirmation no longer applies"
+	v := visit(t, store.EmptyChangeLink()).fill("today:brokers=6 today:disk=2TB today:disk.used=55% today:retention.ms=7d today:replication.factor=3 today:topic.produce=8MB/s")
+	assert.NotContains(t, v.allText(), withdrawn)
+	v.click("Some topics keep less").fill("today:disk.used=54% today:disk.used=53%")
+	assert.Contains(t, v.allText(), withdrawn)
+	v.click("Some topics keep less")
+	assert.Contains(t, v.text("sentence"), "fits")
+	assert.NotContains(t, v.allText(), withdrawn)
+}
+
+func TestTodaysThroughputStaysTheTotalBesideNamedTopics(t *testing.T) {
+	t.Parallel()
+	v := visit(t, store.EmptyChangeLink()).fill("today:brokers=6 today:disk=4TB today:disk.used=53% today:retention.ms=7d today:replication.factor=3 today:topic.produce=7MB/s")
+	v.press("add-topic")
+	v.enter(view.TodayField(view.FieldName(0, store.PerTopic)), "6MB/s")
+	v.enter(view.FactorKey, "1.2x")
+	for _, page := range []*visitor{v, visit(t, v.Page.Store.Link())} {
+		assert.Equal(t, "7MB/s", page.shows(view.TodayField(view.TotalKey)))
+		assert.Regexp(t, `fits at 6[345].%`, page.text("sentence"))
 	}
 }
