@@ -25,8 +25,8 @@ func TestGuardsAdviceStatesItsLossAndNoOther(t *testing.T) {
 		"even writes rule out an unknown growth": {limit + "measured skew=even disk.growth=2GB/d", `retention.bytes=73\dGB.*` + loses, ""},
 		"assumed brokers dilute the growth":      {"--advice --for=retention.bytes throughput=100kB/s partitions=4 disk=3TB disk.growth=200MB/d", `and 88\.\d GB after a year`, ""},
 		"a limit that keeps the time cuts it":    {limit + "throughput=100kB/s partitions=2 oldest.record=20d cleanup.policy=compact,delete", "deletes any older records.*" + keeps, ""},
-		"a new local limit needs no caution":     {limit + "disk=2TB sizes orders remote.storage.enable=true", "deletes any older records", ""},
-		"a new topic's step has another's loss":  {limit + "disk=3TB local --with local:retention=1d new:throughput=1MB/s new:partitions=3", "set this on the topic", stepDeletes},
+		"a new local limit needs no caution":     {limit + "disk=2TB level remote.storage.enable=true", "deletes any older records", ""},
+		"a new topic's step has another's loss":  {limit + "disk=3TB local local:throughput=1MB/s --with local:retention=1d new:throughput=1MB/s new:partitions=3 new:replicas=2", "set this on the topic", stepDeletes},
 		"a throughput's fix deletes records":     {"--advice --for=throughput skewed racks=1 disk=500GB --with retention.bytes=900GB replicas=3", `Fix disk=\S+ \S+ MB/s for the topic or`, ""},
 	})
 }

@@ -24,6 +24,9 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		if !p.concerns(n) || s.settles(n) || !p.Observes && s.isPlannedChange(n) {
 			continue
 		}
+		if n.Effect == kafkaconf.NoPools && names.HasKey(s.Input.Settings, "brokers") {
+			n.Effect = kafkaconf.NoCapacity
+		}
 		g := gapOf(n)
 		if open := s.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
 			g.Missing = cmp.Or(missingValues[open[0]], g.Missing)

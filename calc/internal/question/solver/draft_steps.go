@@ -114,7 +114,7 @@ func (s *solver) stepToConfigure(topic *TopicResult, r *Solution, a *attempt) br
 	if limit := cut.Limit(); limit.HasThreshold && s.target == SizeLimit {
 		purpose.Threshold = &limit.Threshold
 	}
-	step := brief.Step{Type: r.settingsOf(config, prefix), For: purpose.Phrase(brief.Words{Units: s.units}).String()}
+	step := brief.Step{Type: r.settingsOf(config, prefix), For: purpose.Phrase(brief.Words{Units: s.units}).String(), SetsValue: true}
 	if s.leading(r, a) != a { // the configs are for the second figure of the headline
 		step.For = fmt.Sprintf("without balancing, %s", step.For)
 	}

@@ -94,6 +94,8 @@ type Solution struct {
 	Shortened []core.Pair `json:"-"`
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
+	// HasReserve reports that the internal topics get more headroom than max.disk.usage leaves.
+	HasReserve bool `json:"-"`
 
 	instance *DiskCase          // the storage of a running instance as one disk, or nil
 	cost     shownCost          // Cost, as a screen has it

@@ -134,6 +134,7 @@ func (s *solver) volumeLimit(r *Solution, a *attempt) string {
 // explainInternal says how much space Kafka's own topics can use. That is in the first lines if it decides the answer.
 func (s *solver) explainInternal(r *Solution, a *attempt) {
 	bound := s.size(a.internal)
+	r.HasReserve = s.limitAtAnyPace(a) < s.usageLimit(a.disk)
 	_, isCleanerOff := cluster.CleanerOff(a.topics)
 	diskHoldsBoth := a.disk-a.internal > a.limiting.Scaled // the peak of the topics, and the bound of the internal ones
 	switch {
