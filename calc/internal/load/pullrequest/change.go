@@ -28,8 +28,8 @@ type Change struct {
 	Rebalances bool
 	// Relocates reports that a reassignment empties brokers or log directories of the running cluster, which After then lacks.
 	Relocates bool
-	// Resumed has the topics that Strimzi reconciles again, so that it applies what their resources already declare.
-	Resumed  map[string]bool
+	// Drift has the values of the old files in whose place Before has those of the running cluster.
+	Drift    Drift
 	Warnings []string
 	// Gaps are input that changes and is not applied, or that can hide a change.
 	Gaps []gap.Gap
@@ -57,7 +57,11 @@ type Change struct {
 // such as the settings and the state of the running cluster. The error is as in [scenario.Scenario.Cluster].
 func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, error) {
 	oldFiles, newFiles, state := separateState(withPriorStates(oldFiles, newFiles), newFiles)
-	shared := s.WithUsageOf(func(in scenario.Input) *scenario.Scenario { return withFiles(in, state, oldFiles) })
+	running := s
+	if state != nil {
+		running = withFiles(s.Input, state, nil)
+	}
+	shared := s.WithUsageOf(func(in scenario.Input) *scenario.Scenario { return asRunning(in, state, oldFiles, running) })
 	old := withFiles(shared, state, oldFiles)
 	changed := old.With(nil, nil) // a change of old, because sizes were measured with the old settings
 	changed.Input = withFiles(shared, state, newFiles).Input
@@ -72,13 +76,17 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	paired := pairResources(before, after)
 	planned, stale := paired.takePlan(before, after)
 	resources := paired.changes()
+	declaredDefaults := before.scenario.Input.Inventory.Broker
+	drift := before.takeRunningValues(running)
+	after.keepRunningDefaults(before, declaredDefaults, paired.now)
 	c := &Change{
-		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned), after.refuseStorage(before, resources), after.keepFixedVolumes(before)),
+		Departures: slices.Concat(planned.destroyedClusters(), after.applyTopicChanges(before, paired, planned, drift),
+			after.refuseStorage(before, resources), after.keepFixedVolumes(before)),
 		Undeclared: len(after.running) == 0 && !turnsOff(paired.now, "auto.create.topics.enable"),
 		Rebalances: slices.ContainsFunc(paired.now, func(r inventory.Resource) bool { return r.Rebalances }),
-		Resumed:    resumedTopics(paired),
 		before:     before, after: after,
 	}
+	c.Drift = drift.without(common)
 	kept, ignored := after.keepIgnored(before, paired.now)
 	after.removeSettings(before)
 	c.Departures = slices.Concat(c.Departures, kept, after.untieredBrokers(before))
@@ -182,6 +190,17 @@ func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenari
 			return read(sources, options)
 		}
 	}
+	return scenario.Load(in)
+}
+
+// asRunning is [withFiles] with the values of the running cluster in place of those of the files.
+func asRunning(in scenario.Input, state, files []cluster.File, running *scenario.Scenario) *scenario.Scenario {
+	s := withFiles(in, state, files)
+	if len(running.Input.Files) == 0 {
+		return s
+	}
+	newSide(s, files).takeRunningValues(running)
+	in.Files, in.Inventory = s.Input.Files, s.Input.Inventory
 	return scenario.Load(in)
 }
 

@@ -29,6 +29,11 @@ type Departure struct {
 	Edit  ClaimEdit // what that field does to a volume claim
 }
 
+// MayDetachVolumes reports whether the brokers of a StatefulSet may start without their data.
+func (d Departure) MayDetachVolumes() bool {
+	return d.Outcome == StorageRefused && d.Tool != inventory.ToolStrimzi && d.Edit == MayDetach
+}
+
 // Outcome is what a tool does instead.
 type Outcome uint8
 
@@ -74,7 +79,7 @@ type topicChange struct {
 }
 
 // applyTopicChanges applies the change of each topic as its tool does, and returns where that departs from the files.
-func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (departures []Departure) {
+func (s *side) applyTopicChanges(before *side, p *pairing, planned plan, drift Drift) (departures []Departure) {
 	c := topicChange{
 		before: before, after: s, old: byTopic(p.old), now: byTopic(p.now), oldTopics: topicsByName(before.scenario.Input.Inventory),
 		position: map[string]int{}, successors: map[identity]string{}, protected: map[identity]bool{},
@@ -90,6 +95,9 @@ func (s *side) applyTopicChanges(before *side, p *pairing, planned plan) (depart
 		if r.Protected {
 			c.protected[blockOf(r)] = true
 		}
+	}
+	for name, values := range drift.Topics {
+		c.keepRunningValues(name, values)
 	}
 	decided := map[string]bool{}
 	for _, r := range planned {
@@ -123,17 +131,6 @@ func byTopic(resources []inventory.Resource) map[string]*inventory.Resource {
 		}
 	}
 	return all
-}
-
-// resumedTopics returns [Change.Resumed].
-func resumedTopics(p *pairing) map[string]bool {
-	old, resumed := byTopic(p.old), map[string]bool{}
-	for name, r := range byTopic(p.now) {
-		if was := old[name]; was != nil && was.Unmanaged && !r.Unmanaged && r.Tool == inventory.ToolStrimzi {
-			resumed[name] = true
-		}
-	}
-	return resumed
 }
 
 func blockOf(r *inventory.Resource) identity {

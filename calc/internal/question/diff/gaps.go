@@ -64,20 +64,6 @@ func (s Setting) isLowered() bool {
 	return oldErr == nil && newErr == nil && now < old
 }
 
-// moreSegments returns the most that more partitions or larger segments can add to a log directory, for a topic that only
-// time or compaction limits. Each replica keeps up to one segment that is neither deleted nor cleaned.
-func (t *Topic) moreSegments() units.Bytes {
-	if t.Before.addsUp() || t.After.addsUp() || !t.before.deletes() || !t.after.deletes() {
-		return 0
-	}
-	old, now := t.before.log, t.after.log
-	partitions := max(0, t.after.Partitions-t.before.Partitions)
-	if now.SegmentBytes > old.SegmentBytes || now.SegmentMs > old.SegmentMs {
-		partitions = t.after.Partitions
-	}
-	return times(now.SegmentBytes, partitions)
-}
-
 // keepsLonger reports whether a topic keeps its records longer, which its figure, a size limit, does not show.
 func (t *Topic) keepsLonger() bool {
 	return t.Before.Basis == SizeLimit && t.After.Basis == SizeLimit && t.deletesLater()
@@ -203,7 +189,7 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 		if t.mayGrow() || onDisks && t.keepsLonger() || (onDisks || mayExceed) && t.moreSegments() > 0 {
 			changed = append(changed, t.after)
 			isChanged[t.after] = true
-			segments += t.moreSegments()
+			segments = intmath.Add(segments, r.moreSegmentsOnDisk(&t))
 		} else if mayExceed && t.growsFromUnknown() {
 			changed = append(changed, t.before)
 		}
@@ -215,7 +201,7 @@ func (r *Result) unknownSizes() (gaps []gap.Gap) {
 		others = slices.DeleteFunc(slices.Clone(r.uncounted), func(s *state) bool { return isChanged[s] })
 	}
 	g := r.sizeGap(changed, others)
-	if !isOpen {
+	if !isOpen && !r.segmentsMayPassLimit() {
 		g.AtMost = segments
 	}
 	return append([]gap.Gap{g}, gaps...)

@@ -85,7 +85,7 @@ func (r *Result) JSON(headline string, fails bool) ([]byte, error) {
 		IncreaseExceeded: r.ExceedsMaxIncrease(), Topics: []topicJSON{}, Unchanged: r.Unchanged,
 		Cluster: []Setting{}, Departures: []departureJSON{}, Assumed: list(r.Assumed), Warnings: list(r.Warnings),
 	}
-	out.Deletes = r.deletesRecords()
+	out.Deletes = r.deletesRecords() || r.mayLoseRecords()
 	out.LimitBytes.Before, out.LimitBytes.After = r.Before, r.After
 	for _, b := range r.brokerChanges {
 		out.Cluster = append(out.Cluster, Setting{b.Key, fmt.Sprint(b.Before), fmt.Sprint(b.After)})

@@ -37,7 +37,8 @@ func (r *Result) RaisesUsage() bool {
 	if lowersQuota || r.steps.Len() > 0 || d == nil {
 		return d != nil || lowersQuota || r.mayAdd()
 	}
-	return d.Exceeded || r.some((*Topic).growsInUsedSpace) || r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || d.grows && d.After.Peak-d.Before.Peak > d.After.Size/negligibleShare ||
+	return d.Exceeded || r.some((*Topic).growsInUsedSpace) || r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || r.segmentsMayPassLimit() ||
+		d.grows && d.After.Peak-d.Before.Peak > d.After.Size/negligibleShare ||
 		r.some(func(t *Topic) bool {
 			return t.mayGrow() || t.keepsLonger() || t.growsFromUnknown() || t.Before.Basis == Throughput && t.after != nil && t.after.Partitions > t.before.Partitions
 		})

@@ -39,7 +39,7 @@ func (r *Result) alerts(q quote) (alerts []brief.Part) {
 	if r.defaultsLoss() != "" {
 		return append(alerts, brief.DeletesRecords{})
 	}
-	if r.change.HidesCut {
+	if r.change.HidesCut || r.cutsOldFiles {
 		return append(alerts, r.words().Say("the change may delete records"))
 	}
 	return alerts

@@ -54,6 +54,9 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 			alerts = append(alerts, escape.Markdown(text))
 		}
 	}
+	if r.differences != nil {
+		alerts = append(alerts, r.differenceFinding(code))
+	}
 	alerts = append(alerts, r.findings(code, headline...)...)
 	for _, loss := range textfmt.First(laterLosses, fit.NamedLosses) {
 		alerts = append(alerts, escape.Markdown(format.SpellOut(loss)))

@@ -138,13 +138,14 @@ func TestLossThatTheDeclaredTopicsDoNotShow(t *testing.T) {
 	t.Parallel()
 	resumed := pr.YAML(pr.Topic("«"+paused+"|a»", 1, 3, hour))
 	for _, c := range []testCase{
-		{"raised by hand", pr.YAML(topic(longer)).On(listed("retention.ms: 86400000", "0,1,2")), "a (retention.ms 1 d → 2 h)"},
+		{"raised by hand", pr.YAML(topic(longer)).On(listed("retention.ms: 86400000", "0,1,2")), "a. Topic a shrinks by 91.7 % (retention.ms 1 day → 2 hours)"},
+		{"measured with a longer retention", pr.Files("a.yaml", pr.Topic("a", 1, 1, longer), "dirs.json", sizes).With("measured.retention.ms=1d"), "a (retention.ms 1 d → 2 h)"},
 		{"as in the old files", pr.YAML(topic(longer)).On(listed(hour, "0,1,2")), ""},
 		{"a limit that the running topic lacks", pr.YAML(pr.Topic("a", 1, 1, limits(2, 5))).On(listed("", "0")), "a (a partition keeps only"},
 		{"no partition has reached it", pr.Files("a.yaml", pr.Topic("a", 1, 1, limits(2, 50)), "dirs.json", sizes).On(listed("", "7")), ""},
 		{"beside another replication factor", pr.TF(pr.Block("aws_msk_topic", "a", "replication_factor = «3|2»", `configs = jsonencode({"retention.ms" = "«7200000|3600000»"})`)), "a (retention.ms 2 h → 1 h)"},
 		{"a paused topic", pr.YAML(pr.Topic(paused, 1, 3, shorter)), ""},
-		{"a resumed topic", resumed.On(listed("retention.ms: 86400000", "0,1,2")), "a (retention.ms 1 d → 1 h)"},
+		{"a resumed topic", resumed.On(listed("retention.ms: 86400000", "0,1,2")), "a. Topic a shrinks by 95.8 % (retention.ms 1 day → 1 hour)"},
 		{"a resumed topic that runs as declared", resumed.On(listed(hour, "0,1,2")), ""},
 		{"undeclared topics", pr.YAML(pr.Kafka("100Gi", "log."+shorter), topic(hour)), "topics that use the defaults (retention.ms 2 h → 1 h)"},
 		{"no undeclared topics", pr.YAML(pr.Kafka("100Gi", "auto.create.topics.enable: false, log."+shorter), topic(hour)), ""},

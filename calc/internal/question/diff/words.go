@@ -104,6 +104,16 @@ func (r *Result) deletesRecords() bool {
 		slices.ContainsFunc(r.change.Gaps, func(g gap.Gap) bool { return g.Loses })
 }
 
+// mayLoseRecords reports whether the answer names a loss that depends on the cluster, or on how the change is forced through.
+func (r *Result) mayLoseRecords() bool {
+	return r.cutsOldFiles || r.some((*Topic).needsRecreation) || slices.ContainsFunc(r.Departures, pullrequest.Departure.MayDetachVolumes)
+}
+
+// needsRecreation reports whether a topic gets fewer partitions. With a departure, that says what its tool does instead.
+func (t *Topic) needsRecreation() bool {
+	return slices.Contains(t.Flags, FewerPartitions) && t.outcomes == nil
+}
+
 // lostRecords says which records the change deletes, or returns "".
 func (r *Result) lostRecords(q quote) string {
 	var sentences, losses []string
@@ -171,9 +181,8 @@ func (r *Result) findings(q quote, headline ...brief.Part) (paragraphs []string)
 		{TieringRemoved, "Tiered storage removed: %s. The brokers' disks then hold the whole retention."},
 		{FewerPartitions, "Fewer partitions: %s. Kafka rejects that, so the topic must be deleted with all its records, and created again."},
 	} {
-		// The departure of a topic says what its tool does with fewer partitions.
 		flagged := r.filter(func(t *Topic) bool {
-			return slices.Contains(t.Flags, f.flag) && (f.flag != FewerPartitions || t.outcomes == nil)
+			return slices.Contains(t.Flags, f.flag) && (f.flag != FewerPartitions || t.needsRecreation())
 		})
 		if flagged != nil {
 			paragraphs = append(paragraphs, fmt.Sprintf(f.text, nameList(flagged, q)))
@@ -249,6 +258,8 @@ func (t *Topic) cells(u format.Units) (before, after, difference string) {
 	switch change := t.After.Bytes - t.Before.Bytes; {
 	case !t.comparable() && !(timed(t.Before) && timed(t.After)):
 		difference = "unknown"
+	case change == 0 && t.moreSegments() > 0:
+		difference = fmt.Sprintf("up to %s", changes.Signed(u, times(t.moreSegments(), t.after.Replication)))
 	case change == 0:
 		difference = "same"
 	case t.comparable():
@@ -279,13 +290,18 @@ func (t *Topic) what(q quote) []string {
 	}
 	var all []string
 	for _, s := range t.Settings {
-		before, after := readable(s.Key, s.Before), readable(s.Key, s.After)
-		if before == after { // the difference is rounded away
-			before, after = s.Before, s.After
-		}
+		before, after := s.readable()
 		all = append(all, q(fmt.Sprintf("%s %s → %s", s.Key, before, after)))
 	}
 	return all
+}
+
+// readable returns both values with a unit, unless that would round their difference away.
+func (s Setting) readable() (before, after string) {
+	if before, after = readable(s.Key, s.Before), readable(s.Key, s.After); before == after {
+		return s.Before, s.After
+	}
+	return before, after
 }
 
 // readable returns a value in Kafka's notation with a unit.
