@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,6 +46,23 @@ func openDeclared(t *testing.T, text string) *browserTab {
 
 func (p *page) exportedPlan(format string) string {
 	return get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = format }).Text
+}
+
+// A whole resource would replace the user's own, and drop all that the plan does not know.
+func TestADeclaredTopicThatRunsGetsOnlyItsChangedLines(t *testing.T) {
+	t.Parallel()
+	const declared = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: a}\n" +
+		"spec: {partitions: 3, replicas: 1, config: {retention.ms: 259200000}}\n"
+	const configs = "Dynamic configs for topic a are:\n  retention.ms=259200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=259200000}\n"
+	p := open(t, "#v=1&view=running")
+	p.engine.ReadAll = readAllAsJSON
+	p.OpenRunning(slices.Concat(listedDirs("sizes.txt", "a-0 a-1", "a-2"), textFile("topics.txt", describedA), textFile("configs.txt", configs), textFile("a.yaml", declared)))
+	p.planRunning()
+	p.Enter("disk", "4TB")
+	p.Enter(view.RowField(0, "retention.ms"), "4d")
+	text := p.exportedPlan(view.ExportStrimzi)
+	assert.Contains(t, text, `retention.ms: "345600000"`)
+	assert.NotContains(t, text, "kind:")
 }
 
 func TestDeclaredTopicsGetOnlyTheirChangedLines(t *testing.T) {
