@@ -27,13 +27,10 @@ func TestGrowingDisksSayThatTheyLeaveOutAChangedTopic(t *testing.T) {
 		a := ask(t, usedWith("brokers=6 disk=2TB disk.used=55% disk.growth=5GB/day "+throughput), answer.Diff{Before: ordersKept(3), After: ordersKept(4)})
 		b := a.Brief()
 		assert.Equal(t, "fails", b.Status)
-		require.NotEmpty(t, b.Fixes)
-		for _, f := range b.Fixes {
-			assert.Equal(t, isLeftOut, strings.Contains(f.Effect, "without 1 topic"), f.Effect)
-		}
+		assert.Equal(t, isLeftOut, len(b.Fixes) == 0, "no disk is known to hold a topic of unknown size")
 		require.NotEmpty(t, b.Rows)
 		for _, row := range b.Rows {
-			assert.Equal(t, isLeftOut && row.Label == "After", strings.Contains(row.Note, "without 1 topic"), "%+v", row)
+			assert.Equal(t, isLeftOut && row.Label == "After", strings.Contains(row.Note, "at the latest"), "%+v", row)
 		}
 	}
 }
