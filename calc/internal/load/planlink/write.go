@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
@@ -21,7 +22,7 @@ func Write(d planfile.Document) link.State {
 	rates, _ := planfile.WithoutFactors(d) // the views about one topic read these keys too
 	rates.Topics = withoutOptions(rates.Topics)
 	if d.Baseline != nil {
-		rates.Cluster = rates.Cluster.Without(planfile.UsedKey) // they do not know it
+		rates.Cluster = rates.Cluster.Without(planfile.UsedKey, cluster.TotalKey) // they do not know those
 	}
 	rates.Cluster = withHorizonInDays(rates.Cluster)
 	state := meaningOf(rates.Resolved(), spreadOf(d)).With(forAllOption, link.Encode(forAll))
