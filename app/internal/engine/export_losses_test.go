@@ -13,24 +13,24 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-var statesLoss = regexp.MustCompile(`(?i)permanently|delete\w* records|are lost`)
+var statesLoss = regexp.MustCompile(`(?i)delete records permanently|permanently|delete\w* records|are lost`)
 
 func TestTheExportDialogStatesALossOnce(t *testing.T) {
 	t.Parallel()
 	snapshot, err := os.ReadFile("../../../docs/examples/new-broker.json")
 	require.NoError(t, err)
-	for change, c := range map[string]struct{ says, tool string }{
-		"retention.ms=3d":               {"Permanently lost", "kafka-configs.sh"},
-		"retention.bytes=1GB":           {"Permanently lost", "kafka-configs.sh"},
-		"retention.bytes=5TB":           {"deletes records if a partition", "kafka-configs.sh"},
-		"retention.ms=3d&partitions=99": {"Permanently lost", ""},
-		"partitions=99":                 {"", "kafka-topics.sh"},
+	for change, c := range map[string]struct{ says string }{
+		"retention.ms=3d":               {"Permanently lost"},
+		"retention.bytes=1GB":           {"Permanently lost"},
+		"retention.bytes=5TB":           {"deletes records if a partition"},
+		"retention.ms=3d&partitions=99": {"Permanently lost"},
+		"partitions=99":                 {""},
 	} {
 		p := openFiles(t, []view.File{{Name: "snapshot.json", Data: snapshot}})
 		p.planRunning()
 		p.setInFirstRow(change)
 		e := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
-		assert.Equal(t, c.tool, e.Tool, e.Text)
+		assert.Empty(t, e.Tool, "the scan is old, so the text is a script: %s", e.Text)
 		banners := slices.DeleteFunc(slices.Clone(e.Warnings), func(text string) bool { return !statesLoss.MatchString(text) })
 		comments := strings.ReplaceAll(e.Text, "\n# ", " ")
 		if c.says == "" {

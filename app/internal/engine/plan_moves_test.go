@@ -48,7 +48,7 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
 		assert.Equal(t, hasSteps, script.NeedsMoves, c)
 		isLonger := slices.Contains([]string{"8d", "9d"}, settings.Get("orders:retention.ms"))
-		assert.Equal(t, isLonger, strings.Contains(script.Text, "need more space"), "a saved script has the order: %v", c)
+		assert.Equal(t, isLonger, strings.Contains(script.Text, "after the reassignment\n"), "a saved script has the order: %v", c)
 		assert.Equal(t, hasSteps, slices.ContainsFunc(p.plan().Actions, func(a view.Action) bool { return a.Value == view.ExportMoves }), c)
 		if hasSteps {
 			assert.Equal(t, withoutComments(moves.Steps), withoutComments(get(p, view.BalancingPanel).Steps), c)
@@ -72,7 +72,8 @@ func TestTheDialogsOfAMoveAskForLargerDisksFirst(t *testing.T) {
 		moves := get(p, view.BalancingPanel)
 		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
 		require.NotEmpty(t, moves.Steps, c)
-		assert.Contains(t, moves.Steps[len(moves.Steps)-1].Code, "retention.ms=", c)
+		assert.Equal(t, "sh change.sh moved", moves.Steps[len(moves.Steps)-1].Code, c)
+		assert.Contains(t, moves.Steps[1].Code, "step_moved() {\n  change orders retention.ms ", c)
 		assert.NotContains(t, strings.Join(moves.Warnings, " "), "a disk is full", c)
 		for text, warnings := range map[string][]string{"Enlarge the disks first": moves.Warnings, "without the rest of the change": script.Warnings} {
 			assert.Equal(t, c.grows, strings.Contains(strings.Join(warnings, " "), text), "%v: %v", c, warnings)

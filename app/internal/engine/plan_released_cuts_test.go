@@ -27,7 +27,7 @@ func TestReleasedPlansWithACut(t *testing.T) {
 		assert.Len(t, b.Plan.Topics, 2, name)
 		assert.Equal(t, want[name].restore, b.Text("retention.restore"), name)
 		assert.Contains(t, b.exportedPlan(view.ExportCommand), want[name].retention, name)
-		assert.NotContains(t, b.exportedPlan(view.ExportCommand), "--create", name)
+		assert.NotRegexp(t, `--create --if-not-exists|\n  create `, b.exportedPlan(view.ExportCommand), name)
 	}
 
 	archive, err := txtar.ParseFile(release + "commands/cuts.txtar")

@@ -56,7 +56,7 @@ func TestGuardsTheReportOfADashboardHasItsCommandAndTheTimeOfItsUndo(t *testing.
 	t.Parallel()
 	const sale = "view=cluster&today.state=steady-state&c-source=scenario&all.topics=v%3D1%26replication.factor%3D3%26retention.ms%3D4d&typed=v%3D1%26:disk.used:%3D45%2525&spread=auto&throughput.factor=3x&throughput.for=4d&" +
 		"baseline.plan=v%3D1%26view%3Dcluster%26today.state%3Dsteady-state%26c-source%3Dscenario%26spread%3Dauto%26all.topics%3Dv%253D1%2526retention.ms%253D7d%2526replication.factor%253D3%26replication.factor%3D3%26brokers%3D6%26disk%3D4TB%26disk.used%3D45%2525%26retention.ms%3D7d&replication.factor=3&brokers=6&disk=4TB&retention.ms=4d"
-	const want = `(?s)TOPIC_NAME.*--add-config retention\.ms=345600000.*no earlier than 2 days after the load has ended \(6 days.*--add-config retention\.ms=604800000`
+	const want = `(?s)TOPIC.{1,2}NAME \| retention\.ms \| 7 days \| 4 days .*no earlier than 2 days after the load has ended \(6 days.*--add-config retention\.ms=604800000`
 	assert.Regexp(t, want, reportOf(t, sale, ""))
 }
 

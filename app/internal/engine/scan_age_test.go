@@ -55,7 +55,8 @@ func TestAPlanSaysHowOldItsScanIs(t *testing.T) {
 			notices += plain(n.Text)
 		}
 		script := p.Use(view.PlanExportPanel, editedRequest(p.PlanRequest(), hoursLater(hours, view.ExportCommand))).Data
-		require.Contains(t, script.Text, "retention.ms=86400000")
+		require.Regexp(t, `--add-config retention.ms=86400000|change orders retention.ms 432000000 86400000`, script.Text)
+		assert.True(t, want == "" || view.IsScript(script.Text), "commands from an old scan check the old value")
 		if want == "" {
 			assert.NotContains(t, notices+strings.Join(script.Warnings, ""), scanAgain)
 			assert.Contains(t, spaced(v.Course.Charts[0].Summary), "Today 83 %")

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"strings"
+
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 )
@@ -69,3 +71,6 @@ var (
 	Picture = export.Picture
 	Stack   = export.Stack
 )
+
+// IsScript reports whether an export is a file to save and run, and not commands to paste.
+func IsScript(text string) bool { return strings.HasPrefix(text, "#!") }

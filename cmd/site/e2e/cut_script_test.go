@@ -17,7 +17,7 @@ func TestANewTopicBesideACutKeepsTheScriptAndTheOldRetention(t *testing.T) {
 
 	p.click("#export")
 	p.click("#export-kafka-configs")
-	p.wait(`$("#export-text")?.value.includes("--create")`)
+	p.wait(`$("#export-text")?.value.includes("step_now")`)
 	assert.Regexp(t, `(?s)step_now.*--config retention.ms=604800000\n.*`+
 		`step_cut.*not_before \d{4}-.* 604800000 172800000 .*step_restore.*not_before \d{4}-.* 172800000 604800000 `, p.export("#export-copy"))
 }

@@ -157,7 +157,7 @@ func TestDefaultRetentionGetsFromAPasteToItsCommand(t *testing.T) {
 	p.waitText("#sentence", "fits at 59 %") // each broker loses about 4/7 of 840 GB
 	p.click("#export")
 	p.click("[data-act=export-open][data-value=kafka-configs]")
-	p.wait(`$("#export-text")?.value.includes("--add-config retention.ms=259200000")`)
+	p.wait(`$("#export-text")?.value.match(/--add-config retention.ms=259200000|retention.ms 604800000 259200000/) != null`)
 	assert.Contains(t, p.text("#exporting"), "--delete-config retention.ms")
 
 	p.run(`history.back()`)

@@ -98,7 +98,8 @@ func (b *balancing) notices(p *ui.Page) ui.Node {
 func (b *balancing) step(p *ui.Page, index int, step view.BalancingStep) ui.Node {
 	commands := commandsOf(step.Code)
 	code := p.Commands(step.Text, commands...)
-	if header, _, _ := strings.Cut(step.Code, "\n\n"); strings.HasPrefix(header, "#!") {
+	if view.IsScript(step.Code) {
+		header, _, _ := strings.Cut(step.Code, "\n\n")
 		_, tables, _ := strings.Cut(header, "\n")
 		commands = []string{tables}
 	}
