@@ -287,7 +287,7 @@ func TestAChangeToADashboardsRetentionHasCommands(t *testing.T) {
 		return *v.Page.Store.Use(view.PlanExportPanel, r).Data
 	}
 	v := sixBrokers(t).fill("today:disk.used=55 today:retention.ms=7d retention.ms=3d")
-	assert.Contains(t, commands(v).Text, "--add-config retention.ms=259200000")
+	assert.Contains(t, commands(v).Text, "change TOPIC_NAME retention.ms 604800000 259200000 ")
 	assert.Regexp(t, "Replace TOPIC_NAME", commands(v).Warnings)
 
 	v.fill("throughput.factor=3 throughput.for=4 throughput.in=45d")
@@ -295,5 +295,5 @@ func TestAChangeToADashboardsRetentionHasCommands(t *testing.T) {
 	assert.NotEmpty(t, v.find(startsToday))
 	v.fill("retention.restore=auto")
 	assert.Empty(t, v.find(startsToday))
-	assert.Regexp(t, `(?s)\ncut\).*retention.ms=259200000.*\nrestore\).*retention.ms=604800000`, commands(v).Text)
+	assert.Regexp(t, `(?s)step_cut.* 604800000 259200000 .*step_restore.* 259200000 604800000 `, commands(v).Text)
 }
