@@ -224,7 +224,7 @@ func (c unsizedChange) changesRecords() bool {
 			return false
 		}
 		switch row, _, _ := core.SettingOf(p.Key); {
-		case !row.Followed:
+		case !row.Followed && row.Key != "compression.type": // no simulation has a codec, but the size depends on it
 			return false
 		case row.Group == core.Tiering:
 			return row.Broker && LogOf(c.d, c.t).RemoteStorage
