@@ -23,7 +23,7 @@ func (f *file) document(root *yaml.Node) {
 		f.restResponse(root)
 	case kind != "" && (has("apiVersion") || has("spec") || has("metadata") || has("items")):
 		f.manifest(root, nil)
-	case kafkaAPI.MatchString(apiGroup(root)) && has("spec") && !isTopicFragment(child(root, "spec")):
+	case kafkaAPI.MatchString(apiGroup(root)) && has("spec") && !isTopicFragment(child(root, "spec")), has("apiVersion") && f.runsBroker(root):
 		f.warnOfUnknownKind(root, kind, apiGroup(root))
 	case has("terraform_version") || has("format_version") && (has("values") || has("planned_values") || has("resource_changes")),
 		has("format_version") && len(root.Content) == 2: // an empty state

@@ -68,6 +68,23 @@ func TestAConfigMapCountsOnlyIfABrokerUsesIt(t *testing.T) {
 	}
 }
 
+func TestBrokersInAnObjectOfAnUnknownKindAreAGap(t *testing.T) {
+	t.Parallel()
+	const topic = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: orders}\nspec: {partitions: 1, replicas: 1}\n"
+	const gap = "warning .*skipped the brokers of main, because its kind is"
+	brokers := statefulSet("main", "confluentinc/cp-kafka", "", "/var/lib/kafka/data", "", "")
+	other := strings.NewReplacer("confluentinc/cp-kafka", "postgres", "KAFKA_PROCESS_ROLES", "PGUSER").Replace(brokers)
+	assert.NotContains(t, summaryOf("all.yaml", topic+brokers), "warning")
+	for _, line := range []string{"kind: statefulset", "kind: StatefulSet.", "kind: ＳtatefulSet", "kind: Rollout", ""} {
+		withKind := func(text string) string { return strings.Replace(text, "kind: StatefulSet", line, 1) }
+		assert.Regexp(t, gap, summaryOf("all.yaml", topic+withKind(brokers)), line)
+		assert.Regexp(t, "skipped the brokers of main", summaryOf("topic.yaml", topic, "kafka.yaml", withKind(brokers)), line)
+		assert.NotContains(t, summaryOf("all.yaml", topic+withKind(other)), "warning", line)
+	}
+	const pod = "---\napiVersion: v1\nkind: pod\nmetadata: {name: main}\nspec: {containers: [{name: kafka, image: apache/kafka}]}\n"
+	assert.Regexp(t, gap, summaryOf("all.yaml", topic+pod))
+}
+
 func TestAnEphemeralVolumeHasOnlyItsSizeLimit(t *testing.T) {
 	t.Parallel()
 	with := func(storage string) string {

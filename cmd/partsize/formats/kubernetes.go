@@ -119,8 +119,14 @@ var (
 	validKind = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
 )
 
-// warnOfUnknownKind warns of a resource that is skipped because its kind is misspelled or missing.
+// warnOfUnknownKind warns of a resource that is skipped because its kind is misspelled or missing, or because it runs a broker in a way
+// that is not known.
 func (f *file) warnOfUnknownKind(root *yaml.Node, kind, api string) {
+	if f.runsBroker(root) {
+		f.warn(kafkaconf.Incomplete, root.Line, "skipped the brokers of %s, because its kind is %s; only a workload such as a StatefulSet is read",
+			safe(cmp.Or(nameOf(root), "a resource")), kafkaconf.Quote(kind))
+		return
+	}
 	for _, known := range keys("KafkaTopic Kafka KafkaNodePool KafkaCluster Topic") {
 		if strings.EqualFold(strings.Trim(kind, ". s"), known) && (known != "Topic" || kafkaAPI.MatchString(api)) {
 			f.warn(kafkaconf.Incomplete, root.Line, "skipped a resource of the unknown kind %s; did you mean %s?", kafkaconf.Quote(kind), known)

@@ -53,6 +53,15 @@ func (f *file) workload(root, pod *yaml.Node) {
 	}
 }
 
+// runsBroker reports whether an object of any kind is a broker's pod, or has its template.
+func (f *file) runsBroker(root *yaml.Node) bool {
+	pod := cmp.Or(child(root, "spec", "template", "spec"), child(root, "spec"))
+	return slices.ContainsFunc(items(child(pod, "containers")), func(n *yaml.Node) bool {
+		c, _ := f.podContainer(root, n)
+		return c.isBroker(true)
+	})
+}
+
 // useEnvSources records the ConfigMaps whose entries reach the broker's container n, or the containers that prepare it.
 func (f *file) useEnvSources(pod, n *yaml.Node) {
 	for _, c := range append([]*yaml.Node{n}, items(child(pod, "initContainers"))...) {
