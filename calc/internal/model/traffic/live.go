@@ -14,7 +14,11 @@ func (f Forecast) withLive(h History) Forecast {
 		if f.MayBeBatch = h.hasPrecedent(); f.MayBeBatch {
 			return f
 		}
-		if lasts = Present; h.Live > times(usual, liveFlood) {
+		before := usual
+		if f.Change.Kind != Rose || f.Shape.batches { // a clear rise has the present rate anyway, unless only whole days show it
+			before = min(usual, h.earlierMean(f.Change))
+		}
+		if lasts = Present; h.Live > times(before, liveFlood) {
 			lasts = NovelSurge
 		}
 		f.Shape.sustain(h.Live, lastingTrend, Lasting, Worst)
@@ -51,6 +55,19 @@ func (h History) hasPrecedent() bool {
 		largest = max(largest, amount)
 	}
 	return h.Since(h.period()) <= times(largest, leastChange)
+}
+
+// earlierMean returns the mean that a scan has found before the latest hours, and before a rise of up to a day. A flood raises today's.
+func (h History) earlierMean(c Change) int64 {
+	ago := slot
+	if c.isRise() {
+		ago = max(ago, min(c.For, NovelSurge))
+	}
+	ago = min(ago, h.Span/2)
+	latest := h.Since(ago)
+	earlier := History{Span: h.Span - ago, Step: h.Step, Blind: h.Blind, Kept: h.Kept}
+	earlier.Since = func(age units.Millis) int64 { return h.Since(ago+min(age, h.Span-ago)) - latest }
+	return Of(earlier).Mean
 }
 
 // period is the age up to which writes count as the latest.

@@ -171,9 +171,9 @@ func (p *past) days() (amounts []int64) {
 }
 
 // isCalm reports whether some cells have little noise, and no peak above both their own day and the others.
-func (p *past) isCalm(some cells) bool {
+func isCalm(some cells, noise int64) bool {
 	usual := intmath.Median(some.levels())
-	return p.noise < calmNoise && usual > 0 && !slices.ContainsFunc(some.byDay(), func(today cells) bool {
+	return noise < calmNoise && usual > 0 && !slices.ContainsFunc(some.byDay(), func(today cells) bool {
 		return slices.Max(today.levels()) > times(max(intmath.Median(today.levels()), usual), calmPeak)
 	})
 }
