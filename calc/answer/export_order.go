@@ -118,7 +118,7 @@ func (r *resolvedPlan) orderWarning() string {
 
 // brokersWarning says that added brokers come first, or is "".
 func (r *resolvedPlan) brokersWarning() string {
-	if !r.needs.AddsBrokers {
+	if !r.needs.AddsBrokers || r.cutsFirst {
 		return ""
 	}
 	return rollout.BrokersFirst(r.order.topicsThat(exportPart.mayDelete) != nil)

@@ -33,6 +33,7 @@ type resolvedPlan struct {
 	// [resolvedPlan.writeTopics] sets these.
 	newTopics []string
 	extends   bool // a command adds partitions
+	cutsFirst bool // a cut comes before the added disk space, and its restore after that
 	order     exportOrder
 	read      map[string]*inventory.Topic
 

@@ -120,16 +120,15 @@ func TestASolvedValueIsForALoadThatStartsToday(t *testing.T) {
 	assert.Regexp(t, `^Each broker needs 1\.76 TB if the load starts today\. .* 2\.2\d TB`, oneLine(open.Brief().Headline), "70 % and 89 % of 2 TB, with headroom")
 }
 
-func TestGuardsALoadDeletesNoRecordsOfOtherTopics(t *testing.T) {
+func TestGuardsALoadDeletesRecordsOfAnotherTopicOnlyForASaleAndLast(t *testing.T) {
 	t.Parallel()
 	const today = "brokers=6 disk=4TB replicas=3 today=steady-state payments:throughput=2MB/s payments:retention=30d clicks:throughput=3MB/s clicks:retention=2d"
 	b := changed(t, today, "clicks:throughput=6x for=2d")
-	assert.Regexp(t, `\[clicks:retention.ms=\S+ restore=auto\]`, fmt.Sprint(b.Fixes))
-	for _, b := range []answer.Brief{b, changed(t, today, "history:throughput=20MB/s history:retention=7d for=2d")} {
-		require.NotEmpty(t, b.Fixes)
-		for _, fix := range b.Fixes {
-			assert.NotContains(t, strings.Join(fix.Settings, " "), "payments:retention")
-		}
+	assert.Regexp(t, `\[disk=.*\[clicks:retention.ms=\S+ restore=auto\].*\[payments:retention.ms=\S+ restore=auto\]`, fmt.Sprint(b.Fixes))
+	backfill := changed(t, today, "history:throughput=20MB/s history:retention=7d for=2d")
+	require.NotEmpty(t, backfill.Fixes)
+	for _, fix := range backfill.Fixes {
+		assert.NotContains(t, strings.Join(fix.Settings, " "), "retention")
 	}
 }
 

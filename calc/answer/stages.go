@@ -8,7 +8,7 @@ import (
 
 // Stage is the fullest disk at one moment of a load or a cut that ends. Its time counts from today.
 type Stage struct {
-	ID   string       `json:"id"` // "today", "start", "cut", "peak", "restore" or "after"
+	ID   string       `json:"id"` // "today", "start", "cut", "peak", "restore", "second_peak" or "after"
 	At   units.Millis `json:"t_ms"`
 	Date string       `json:"date,omitempty"` // as YYYY-MM-DD, if the input has a date
 	Used units.Bytes  `json:"used_bytes"`     // with disk.growth; 0 if unknown
@@ -19,7 +19,8 @@ type Stage struct {
 
 //text:no
 var stageIDs = [...]string{
-	usage.StageToday: "today", usage.StageStart: "start", usage.StageCut: "cut", usage.StagePeak: "peak", usage.StageRestore: "restore", usage.StageAfter: "after",
+	usage.StageToday: "today", usage.StageStart: "start", usage.StageCut: "cut", usage.StagePeak: "peak", usage.StageRestore: "restore",
+	usage.StageSecondPeak: "second_peak", usage.StageAfter: "after",
 }
 
 // stagesOf returns nil for no event.

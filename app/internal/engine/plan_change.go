@@ -37,6 +37,9 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	if used, size := c.Change.After(); size > 0 && p.target == "" && !c.Change.HasLaterLoad() {
 		v.Course.After = answer.Percent(used, size)
 	}
+	if used, size := c.Change.WithCut(); size > 0 {
+		v.Course.WithCut = answer.Percent(used, size)
+	}
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]

@@ -244,6 +244,7 @@ type Course struct {
 	Charts  []Chart // for each of [CourseWidths]
 	Period  string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
 	After   string  `json:",omitempty"` // the level that the change itself leads to, if a side keeps rising
+	WithCut string  `json:",omitempty"` // the level until the restore of a cut without a load
 	Reached string  `json:",omitempty"` // the size of the fullest disk at the level of normal operation, if autoscaling enlarges it
 	Scanned *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
 	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve

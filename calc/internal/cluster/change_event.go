@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -12,12 +11,22 @@ import (
 func NormalAt(d *Description) (last units.Millis) {
 	for i := range d.Topics {
 		if t := &d.Topics[i]; t.cut.Ends() && !t.Load().Ends() {
-			last = max(last, t.cut.To+max(usage.ExpiryOfLoad(LogOf(d, t), 0)-usage.ExpiryOfLoad(LogOf(d, DuringCut(t)), 0), 0))
+			last = max(last, d.refilledAt(t))
 		} else {
 			last = max(last, d.normalAt(t))
 		}
 	}
 	return last
+}
+
+// LastPeak returns the whole days after which neither a load nor the refill of a cut raises the usage, or 0 without either. A long retention
+// may refill for years, of which only the first counts.
+func LastPeak(d *Description) (last units.Millis) {
+	for i := range d.Topics {
+		t := &d.Topics[i]
+		last = max(last, t.Load().To, min(d.refilledAt(t), t.cut.To+PlannedTime))
+	}
+	return (last + units.Day - 1) / units.Day * units.Day
 }
 
 // FreedLater returns what the cuts that wait for a load would delete if they were made today.

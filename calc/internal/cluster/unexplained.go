@@ -139,7 +139,7 @@ func (t *Topic) divideRest(partitions []partition) {
 func (r *runner) keepRest() {
 	for i := range r.classes {
 		c := &r.classes[i]
-		if c.rest.bytes == 0 || c.high == nil || c.rest.explained.Den > 0 && r.d.restReading == RestFollows {
+		if c.high == nil || !r.keepsRest(c) {
 			continue
 		}
 		withRest := c.sizeWithRest(r.d.restReading, r.horizon)
@@ -148,6 +148,10 @@ func (r *runner) keepRest() {
 			c.settled.resize(withRest)
 		}
 	}
+}
+
+func (r *runner) keepsRest(c *class) bool {
+	return c.rest.bytes != 0 && (c.rest.explained.Den == 0 || r.d.restReading != RestFollows)
 }
 
 // sizeWithRest returns the function that turns a simulated size of the class into the size under a reading.

@@ -1,10 +1,12 @@
 package shell
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 )
 
@@ -12,6 +14,13 @@ func (v *visitor) commands() view.Export {
 	r := v.Page.Store.PlanRequest()
 	r.Item = view.ExportCommand
 	return *v.Page.Store.Use(view.PlanExportPanel, r).Data
+}
+
+// report returns the report that is written on some day, in one line.
+func (v *visitor) report(day string) string {
+	r := v.Page.Store.PlanRequest()
+	r.Options = r.Options.With(view.ReportDay, day).With(view.ReportLink, "https://example.com/#"+v.Page.Store.Link())
+	return strings.Join(strings.Fields(v.Page.Store.Use(view.ReportPanel, r).Data.Text), " ")
 }
 
 func TestGuardsANewTopicKeepsTheCutAndNeverGetsItsRetention(t *testing.T) {
@@ -34,4 +43,21 @@ func TestGuardsACutForAllTopicsRaisesNone(t *testing.T) {
 	assert.NotContains(t, v.commands().Text, "logs")
 	assert.Equal(t, "1d", v.field("topics.1.retention.ms").attribute("placeholder"))
 	assert.Contains(t, v.fill("retention.restore=never").commands().Text, "logs")
+}
+
+func TestTonightsCutComesBeforeTheLargerDisks(t *testing.T) {
+	inJanuary2000(t, func(t *testing.T) {
+		v := visit(t, store.EmptyChangeLink()).fill("today:brokers=6 today:disk=2 today:disk.used=93 today:retention.ms=7d today:replication.factor=3")
+		v.click("Keep all topics for 6 days").fill("retention.restore=2000-01-05")
+		assert.Regexp(t, "^93 %", v.usage())
+		assert.Regexp(t, `after the restore; 80\s%`, strings.Join(strings.Fields(v.remarks()), " "))
+
+		v.click("Disks of 2.34")
+		report, script := v.report("2000-01-02"), v.commands()
+		assert.Regexp(t, `\| With the cut \| \| 2000-01-02 \| 80 % \| on today's disks.*\| Restore \| after 3 days \| 2000-01-05 \|.*\| No cut: disks of 2.34 TB`, report)
+		assert.Regexp(t, `(?s)from 93 % to 80 %.*step_cut.* 604800000 518400000 .*step_restore.*not_before 2000-01-05`, script.Text)
+		assert.NotRegexp(t, "disks first|comes late", report+script.Text+strings.Join(script.Warnings, " "))
+
+		assert.Regexp(t, `step_restore\(\) \{\s+no_day`, v.fill("retention.restore=auto").commands().Text)
+	})
 }

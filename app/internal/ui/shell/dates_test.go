@@ -92,3 +92,17 @@ func TestTheFormOfACutTakesDatesAndSaysWhenItStarts(t *testing.T) {
 		assert.False(t, v.hasField(view.RestoreKey))
 	})
 }
+
+func TestTheLinkOfAReportHasTheDateOfADelayedLoadOnALaterDay(t *testing.T) {
+	inJanuary2000(t, func(t *testing.T) {
+		v := saleInOctober(t).fill("throughput.in=300d")
+		assert.NotContains(t, v.Page.Store.Link(), view.DayKey, "any other link counts from the day on which it is opened")
+		_, address, _ := strings.Cut(v.report("2000-01-02"), "example.com/#")
+		address, _, _ = strings.Cut(address, ")")
+
+		time.Sleep(294 * aDay)
+		report := visit(t, address).report("2000-10-22")
+		assert.Contains(t, report, "| Load starts | | 2000-10-28 |")
+		assert.NotRegexp(t, "in (10 months|300 days)", report)
+	})
+}

@@ -36,7 +36,7 @@ func (in *Input) Calendar() calendar.Calendar {
 	if c.Origin.IsZero() {
 		c.Origin = calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))
 	}
-	c.HasDate = c.HasDate || in.starts != nil && in.starts.after > 0 && in.daysSinceScan() > 0 // its times no longer look as they were typed
+	c.HasDate = c.HasDate || in.starts != nil && in.starts.after > 0 && (in.daysSinceScan() > 0 || c.Age() > 0 && !in.InBlock) // its times no longer look as they were typed
 	return c
 }
 
@@ -46,6 +46,15 @@ func (in *Input) daysSinceScan() units.Millis {
 		return 0
 	}
 	return calendar.Calendar{Origin: in.scannedAt(), Today: calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))}.Age()
+}
+
+// LoadDate returns the date on which a later load starts, or "" unless the times of the input are shown as dates.
+func (in *Input) LoadDate() string {
+	starts, _ := in.LoadStarts()
+	if c := in.Calendar(); c.HasDate && starts > 0 {
+		return c.DayAfter(starts)
+	}
+	return ""
 }
 
 // ScheduledOnDates reports whether the start of a load, and the end of a cut, were typed as dates.

@@ -13,12 +13,13 @@ type StageKind uint8
 
 // The kinds, in their usual order.
 const (
-	StageToday   StageKind = iota
-	StageStart             // of a load on a later day, before any cut has deleted records
-	StageCut               // once it has deleted them; beside a load, that level does not last
-	StagePeak              // of the load
-	StageRestore           // of the old retention
-	StageAfter             // neither the load nor the cut has left a trace
+	StageToday      StageKind = iota
+	StageStart                // of a load on a later day, before any cut has deleted records
+	StageCut                  // once it has deleted them; beside a load, that level does not last
+	StagePeak                 // of the load
+	StageRestore              // of the old retention
+	StageSecondPeak           // the old retention keeps the last records of the load, below the level of the peak
+	StageAfter                // neither the load nor the cut has left a trace
 )
 
 // Stage is the fullest disk at such a moment.

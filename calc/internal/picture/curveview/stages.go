@@ -50,10 +50,7 @@ func (o *outlook) markStages() {
 		m := chart.Mark{Kind: chart.After, At: s.At, Level: s.Used, Rank: chart.Usual}
 		switch s.Kind {
 		case usage.StageStart:
-			when := fmt.Sprintf("in %s", brief.Later(s.At).Phrase(brief.Words{}))
-			if s.Date != "" {
-				when = fmt.Sprintf("on %s", s.Date)
-			}
+			when := brief.Later{At: s.At, Date: s.Date}.Phrase(brief.Words{})
 			m.Rank = chart.Essential
 			o.mark(m, fmt.Sprintf("Load starts %s, at %s", when, level), fmt.Sprintf("Load starts\n%s", when), fmt.Sprintf("Start\n%s", when))
 		case usage.StageCut:
@@ -62,24 +59,41 @@ func (o *outlook) markStages() {
 				m.At = min(m.At, (s.At+restore.At)/2)
 			}
 			text := fmt.Sprintf("With the cut: %s", level)
-			o.mark(m, text, text, level)
+			if s.Size == o.Stages[0].Size && s.Size != o.Stages[len(o.Stages)-1].Size {
+				o.mark(m, fmt.Sprintf("%s of today's disks", text), fmt.Sprintf("%s\nof today's disks", text), text, level)
+			} else {
+				o.mark(m, text, text, level)
+			}
 		case usage.StagePeak:
 			m.Kind, m.Rank = chart.Peak, chart.Essential
 			text := fmt.Sprintf("Load peaks at %s", o.levelText(s.Used, s.Size))
 			if s.Used > s.Size && s.Size > 0 {
 				text = fmt.Sprintf("The load needs %s", level)
 			}
-			o.mark(m, text, text, level)
+			if s.Date == "" {
+				o.mark(m, text, text, level)
+			} else {
+				o.mark(m, text, s.Date+"\n"+text, s.Date+"\n"+level, level)
+			}
+		case usage.StageSecondPeak:
+			m.Kind, m.Rank = chart.Peak, chart.Major
+			if text := fmt.Sprintf("Second peak %s", level); s.Date == "" {
+				o.mark(m, text, text, level)
+			} else {
+				o.mark(m, text, s.Date+"\n"+text, s.Date+"\n"+level, level)
+			}
 		case usage.StageRestore:
 			m.Rank = chart.Major
-			if s.NeverFits {
+			if o.WaitsForSpace {
+				o.mark(m, "Restore once the space is added", "Restore once the\nspace is added", "Restore")
+			} else if s.NeverFits {
 				o.markLater(m, s, fmt.Sprintf("If restored %s", o.sinceStart(s.At)), "if restored")
 			} else {
 				o.markLater(m, s, fmt.Sprintf("Restore %s", o.sinceStart(s.At)), "restore")
 			}
 		case usage.StageAfter:
 			then := fmt.Sprintf("back to %s", level)
-			if o.Undated {
+			if o.Undated || o.WaitsForSpace {
 				o.mark(m, fmt.Sprintf("Afterwards %s", level), fmt.Sprintf("Afterwards\n%s", level))
 			} else {
 				o.markLater(m, s, fmt.Sprintf("Afterwards %s, %s", level, o.sinceStart(s.At)), then)
@@ -95,6 +109,14 @@ func (o *outlook) markLater(m chart.Mark, s usage.Stage, said, what string) {
 		forms = append([]string{s.Date + "\n" + what}, forms...)
 	}
 	o.mark(m, said, forms...)
+}
+
+// onDay returns the forms of a mark. If the input has a date, the first has the mark's own above what happens.
+func (o *outlook) onDay(at units.Millis, what string, others ...string) []string {
+	if o.DayAfter == nil {
+		return others
+	}
+	return append([]string{o.DayAfter(at) + "\n" + what}, others...)
 }
 
 func (o *outlook) sinceStart(at units.Millis) string {

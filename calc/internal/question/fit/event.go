@@ -40,6 +40,9 @@ func (c *Cluster) findEvent() *brief.Event {
 		Stages: r.stages(), Restore: c.Restore(), Limit: c.Disks.limit(), Enlarged: c.Disks.sizes,
 		MaxSize: r.future.Logs.Size, LoadEnds: r.delta.LoadEnds, IsUndated: !from.hasDates(), OnlyCuts: c.onlyCuts(),
 	}
+	if e.Restore != nil && e.Restore.WaitsForSpace {
+		r.onTodaysDisks(e)
+	}
 	for i := range e.Stages {
 		s := &e.Stages[i]
 		s.NeverFits = s.Kind == usage.StageRestore && e.Restore.Outcome == brief.RestoreNever
@@ -60,7 +63,7 @@ func (c *Cluster) findEvent() *brief.Event {
 			e.Restore.Level = brief.Amount{Bytes: after.Used, Size: after.Size} // the search has tried another day
 		}
 		e.IsAtBest = slices.ContainsFunc(from.Topics(), func(t cluster.TopicChange) bool { return cluster.IsDiskUsage(t.Topic) && t.Dip().To > 0 })
-		if from.Settles && c.Disks.growth != nil && c.Disks.limit().Status(cut.Used, cut.Size) == brief.OK {
+		if from.Settles && c.Disks.growth != nil && (e.UntilSpace.Size == 0 || c.Disks.Cluster.DirCount() == r.today.Dirs) && c.Disks.limit().Status(cut.Used, cut.Size) == brief.OK {
 			e.BelowUntil = r.future.Staying(r.cutLogs).Reaches(c.Disks.limit().Of(cut.Size) + 1)
 		}
 	default: // it is after the horizon
@@ -101,6 +104,9 @@ func (r *stageReader) anyway(e *brief.Event) brief.Anyway {
 		case !date.IsKnown:
 			return units.Never
 		case e.LoadEnds > 0 && r.delta.LoadStarts <= date.At && date.At <= e.Stages.Ends():
+			if r.delta.LoadExpires == e.LoadEnds { // its records stay
+				return units.Never
+			}
 			date.At = r.future.WithoutLoad(r.delta.LoadStarts, e.Stages.Ends()).Reaches(mark)
 		}
 		if date.At > a.Within && (r.cluster.Disks.growth == nil || r.cluster.isDistant(date.At) || r.cluster.outlastsLoad(date.At)) {
@@ -138,6 +144,7 @@ func (c *Cluster) onlyCuts() bool {
 // addEvent makes the stages the rows of a comparison.
 func (c *Cluster) addEvent(d *brief.Draft) {
 	e := c.Event()
+	c.addPeakAfterHorizon(d)
 	if e == nil {
 		if end := c.outlook.end; c.fromToday().endsBeforeLoad(end) {
 			d.Add(brief.Entry{Rank: brief.Failure, Says: brief.GrowthComesFirst(end.Ceiling)})
@@ -154,19 +161,47 @@ func (c *Cluster) addEvent(d *brief.Draft) {
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil && d.Transition != nil && c.Disks.growth != nil {
 		d.Transition.GrownPeak, d.Transition.GrownPeakAt = peak.Used, peak.At
 	}
+	if until := e.UntilSpace; until.Size > 0 && c.Disks.limit().Status(until.Bytes, until.Size) != brief.OK {
+		d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Says: e.BeforeSpace(d.Words())})
+	}
 	if e.Leads && !e.Anyway.IsInTime() {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: e.Apart(d.Words())})
 	}
 }
 
+// addPeakAfterHorizon keeps a specified horizon from hiding a peak of the event that is above the limit.
+func (c *Cluster) addPeakAfterHorizon(d *brief.Draft) {
+	description := c.input.Description
+	last := cluster.LastPeak(description)
+	if !cluster.HorizonChosen(description) || last <= c.result.Horizon || c.Disks.Again == nil || c.Fails() {
+		return
+	}
+	var restore []core.Pair
+	if cut := c.fromToday().Delta; cut != nil && cut.Cut.Ends() {
+		restore = append(restore, restoreAfter(cut.Cut.To-cut.Cut.From))
+	}
+	worst, found := c.Disks.worstOf(c.Disks.Until(last).Again(restore))
+	if !found || c.Disks.limit().Status(worst.Peak, worst.Size) == brief.OK || !usage.Differ(worst.Peak, c.level().Peak) && c.isTooFull() {
+		return
+	}
+	d.Add(brief.Entry{
+		Rank: brief.Risk, Status: brief.Tight, Clause: d.Words().Say("a disk needs %s after the horizon", format.Share(worst.Peak, worst.Size)),
+		Says: d.Words().Say("the horizon ends before the last peak of this change"),
+		Next: []brief.Step{{Type: "horizon=" + last.Text(), For: "to see that peak, and its fixes"}},
+	})
+}
+
 // drawEvent adds the stages to a course.
 func (c *Cluster) drawEvent(course *usage.Course) {
-	course.LoadAt = cluster.LoadStarts(c.input.Description)
+	course.LoadAt, course.LoadOn = cluster.LoadStarts(c.input.Description), c.Disks.Scenario.Input.LoadDate()
 	e := c.Event()
 	if e == nil || c.isInstance() && !c.judgesInstance() {
 		return
 	}
-	course.Stages = e.Stages
+	course.Stages, course.WaitsForSpace = e.Stages, e.Restore != nil && e.Restore.HasNoDay()
+	if days := c.Disks.Scenario.Input.Calendar(); days.HasDate && !e.IsUndated {
+		course.DayAfter = days.DayAfter
+	}
 	if level := cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut)); course.Rises {
 		course.After, course.AfterAt = level.Used, level.At
 	}

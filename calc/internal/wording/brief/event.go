@@ -26,6 +26,8 @@ type Event struct {
 	Deletes units.Bytes
 	// BelowUntil is when the growth would take a disk above the limit if a cut without a load stayed, or 0.
 	BelowUntil units.Millis
+	// UntilSpace is the highest level of today's disks under a cut, until the restore. It is empty unless that waits for more space.
+	UntilSpace Amount
 	IsAtBest   bool // that cut counts on data which only disk.used shows
 	OnlyCuts   bool // the change has nothing but that cut
 	IsUndated  bool // the times at which records expire rest on an assumed retention
@@ -70,6 +72,8 @@ func (e *Event) Label(w Words, s usage.Stage) string {
 		return w.Say("With the cut").String()
 	case usage.StagePeak:
 		return w.Say("Peak").String()
+	case usage.StageSecondPeak:
+		return w.Say("Second peak").String()
 	case usage.StageRestore:
 		if s.NeverFits {
 			return w.Say("If restored").String()
@@ -79,9 +83,12 @@ func (e *Event) Label(w Words, s usage.Stage) string {
 	return w.Say("Afterwards").String()
 }
 
-// HidesTime reports whether the time of a stage rests on an assumed retention.
+// HidesTime reports whether the time of a stage rests on an assumed retention, or on disk space that has no day.
 func (e *Event) HidesTime(s usage.Stage) bool {
-	return e.IsUndated && (s.Kind == usage.StageAfter || s.Kind == usage.StagePeak && s.At != e.LoadEnds)
+	if e.Restore != nil && e.Restore.HasNoDay() {
+		return s.At > 0
+	}
+	return e.IsUndated && (s.Kind == usage.StageAfter || s.Kind == usage.StageSecondPeak || s.Kind == usage.StagePeak && s.At != e.LoadEnds)
 }
 
 // Since returns the time from the start of the event until a stage, such as "7 d". It is "" if there is none to state.
@@ -96,7 +103,9 @@ func (e *Event) Since(s usage.Stage) string {
 func (e *Event) When(w Words, s usage.Stage) Phrase {
 	switch since := e.Since(s); {
 	case s.Kind == usage.StageStart:
-		return w.Say("in %s", Later(s.At))
+		return Later{At: s.At}.Phrase(w)
+	case s.Kind == usage.StageRestore && e.Restore.HasNoDay():
+		return w.Say("once the space is added")
 	case since == "":
 		return Phrase{}
 	case e.Stages.Starts() == 0:
@@ -146,6 +155,9 @@ func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
 			if e.refillOf(e.Stages[i-1]) != nil {
 				restore := &rows[len(rows)-1]
 				row.Label, row.Note = restore.Label, w.Join("; ", Text(restore.Note), e.refilled(w, s)).String()
+				if e.UntilSpace.Size > 0 && !e.Restore.HasNoDay() {
+					row.Note = w.Join(", ", w.Say("of the new disks"), Text(restore.Note)).String()
+				}
 				rows = rows[:len(rows)-1]
 			}
 		case usage.StagePeak, usage.StageCut:
@@ -168,6 +180,8 @@ func (e *Event) note(w Words, s usage.Stage) Phrase {
 		return e.start(w, s)
 	case s.Kind == usage.StageCut && 0 < e.BelowUntil && e.BelowUntil <= e.Anyway.Within:
 		return w.Say("if it stays, above %s after %s", e.Limit, format.RoundedDown(e.BelowUntil))
+	case s.Kind == usage.StageCut && e.UntilSpace.Size > 0:
+		return w.Say("of today's disks")
 	}
 	if s.Date != "" && s.Kind == usage.StageRestore && e.hasDayOfRestore() {
 		return w.Say("from %s", s.Date)
@@ -180,10 +194,7 @@ func (e *Event) note(w Words, s usage.Stage) Phrase {
 
 // start returns words such as "on 2027-11-26" or "in 45 days".
 func (e *Event) start(w Words, s usage.Stage) Phrase {
-	if s.Date != "" {
-		return w.Say("on %s", s.Date)
-	}
-	return e.When(w, s)
+	return Later{s.At, s.Date}.Phrase(w)
 }
 
 func (e *Event) untilStart(w Words, s usage.Stage) Phrase {
@@ -191,6 +202,11 @@ func (e *Event) untilStart(w Words, s usage.Stage) Phrase {
 		return w.Say("until the cut %s", e.start(w, s))
 	}
 	return w.Say("until the load starts %s", e.start(w, s))
+}
+
+// BeforeSpace warns that a cut leaves today's disks above the limit.
+func (e *Event) BeforeSpace(w Words) Part {
+	return w.Say("in spite of the cut, today's disks reach %s before the restore. Add the space sooner, or cut more", e.UntilSpace.share())
 }
 
 // Apart returns the sentence about the dates that the disks have anyway, or nil.
@@ -233,6 +249,8 @@ func (e *Event) Fact(w Words, isAtBest bool) Part {
 		return FillsUp{Disk: w.Say("a disk"), FullAt: *e.Full}
 	case s.Kind == usage.StageCut && e.OnlyCuts && s.Used < today.Used && share != before:
 		return w.Say("the cut lowers the fullest disk from %s to %s, until you restore", before, level)
+	case s.Kind == usage.StageCut && e.UntilSpace.Size > 0 && s.Used < today.Used && share != before:
+		return w.Say("the cut lowers today's fullest disk from %s to %s", before, level)
 	case s.Kind == usage.StageCut:
 		return w.Say("with the cut, the fullest disk is at %s", level)
 	case isAbove:
@@ -266,9 +284,16 @@ func (e *Event) LevelsOfSteps(w Words) (cut, restore Phrase) {
 		cut = w.Say("from %s to %s", share(before), share(lowered))
 	}
 	switch at, after := e.Stages.Of(usage.StageRestore), e.Stages.Of(usage.StageAfter); {
+	case at != nil && e.refillOf(*at) != nil && e.UntilSpace.Size > 0:
+		restore = w.Say("%s of the new disks", share(after))
 	case at != nil && e.refillOf(*at) != nil:
 		restore = w.Say("back at %s later", share(after))
 	case at == nil || at.NeverFits: // the level at which such a restore starts says nothing of its harm
+	case e.Stages.Of(usage.StageSecondPeak) != nil:
+		restore = w.Say("%s, and %s at a second peak", share(at), share(e.Stages.Of(usage.StageSecondPeak)))
+		if after != nil {
+			restore = w.Say("%s, then %s, and %s later", share(at), share(e.Stages.Of(usage.StageSecondPeak)), share(after))
+		}
 	case after != nil:
 		restore = w.Say("%s, and %s later", share(at), share(after))
 	default:
@@ -326,7 +351,11 @@ func (h *headline) sayAsEvent(b *Brief) bool {
 	if below := h.belowLimit; below != nil && hasLevel {
 		below.Until, below.followsLevel = cmp.Or(verdict.Until, fact.(Usage).Grown), e.LoadEnds > 0
 	}
-	if !is[FillsUp](f.Fact) {
+	if e.UntilSpace.Size > 0 { // the cut waits for no reassignment
+		if h.clauses = slices.DeleteFunc(slices.Clone(h.clauses), is[NeedsReassignment]); is[AfterBalancing](f.When) {
+			f.When = nil
+		}
+	} else if !is[FillsUp](f.Fact) {
 		if is[AfterBalancing](f.When) { // the level comes first
 			f.Fact, f.When = h.Join(" ", f.Fact, f.When), nil
 		}
@@ -358,10 +387,7 @@ type LaterLoss struct {
 
 // Phrase returns words such as "in 45 days, the change deletes records older than 3 days".
 func (l LaterLoss) Phrase(w Words) Phrase {
-	if l.date != "" {
-		return w.Say("on %s, %s", l.date, l.Loss)
-	}
-	return w.Say("in %s, %s", Later(l.At), l.Loss)
+	return w.Say("%s, %s", Later{l.At, l.date}, l.Loss)
 }
 
 // GrowthComesFirst is a ceiling that a disk reaches before a load starts.

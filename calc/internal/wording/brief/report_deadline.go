@@ -48,11 +48,11 @@ func (r *report) when(first Prospect) Part {
 	load := slices.IndexFunc(r.brief.Appendix.Changes, func(e Edit) bool { return e.IsLoad })
 	switch hasRemedy := r.Decision.Remedy != 0; {
 	case r.isAboveToday(first):
-	case hasRemedy && load >= 0 && (at == 0 || at >= r.brief.Appendix.Changes[load].Starts):
-		if starts := r.brief.Appendix.Changes[load].Starts; starts > 0 && r.dayAfter(starts) != "" {
-			return w.Say("before the load starts on %s, in %s", r.dayAfter(starts), Later(starts))
-		} else if starts > 0 {
-			return w.Say("before the load starts in %s", Later(starts))
+	case hasRemedy && load >= 0 && (at == 0 || at >= r.brief.Appendix.Changes[load].Starts.At):
+		if starts := r.brief.Appendix.Changes[load].Starts; starts.Date == "" && starts.At > 0 && r.dayAfter(starts.At) != "" {
+			return w.Say("before the load starts on %s, %s", r.dayAfter(starts.At), starts)
+		} else if starts.At > 0 {
+			return w.Say("before the load starts %s", starts)
 		}
 		return w.Say("before the load starts")
 	case hasRemedy && load < 0 && at > 0 && r.dayAfter(at) != "":

@@ -25,6 +25,9 @@ func (r *report) stages() {
 			date = e.DateOf(s, r.calendar())
 		}
 		label, when := e.Label(w, s), text(format.SpellOut(e.When(w, s).String()))
+		if s.Kind == usage.StageStart && s.Date != "" { // the date means the same on every day
+			when = ""
+		}
 		if after := e.refillOf(s); after != nil && s.NeverFits { // it is no plan, so its row has the level to which it would lead
 			note := w.Join("; ", Text(r.atStage(e, s)), Text(text(format.SpellOut(e.refilled(w, *after).String()))))
 			t.Add(label, when, date, r.level(Amount{Bytes: after.Used, Size: after.Size}), note.String())
@@ -47,6 +50,8 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 		return strong(say(e.Fact(w, false)))
 	case s.Kind == usage.StagePeak && s.At == e.LoadEnds:
 		return "the load ends"
+	case s.Kind == usage.StageSecondPeak:
+		return "the old retention keeps the last records of the load"
 	case s.Kind == usage.StageAfter && e.LoadEnds > 0:
 		return "the records of the load have expired"
 	case s.Kind == usage.StageAfter:
@@ -55,6 +60,14 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 		return ""
 	}
 	steps := slices.DeleteFunc(slices.Clone(r.brief.Appendix.Schedule), func(step Scheduled) bool { return !step.IsOfCut || step.At != s.At })
+	if e.UntilSpace.Size > 0 && s.Kind == usage.StageCut {
+		notes = append(notes, "on today's disks")
+	} else if e.UntilSpace.Size > 0 && s.Kind == usage.StageRestore {
+		notes = append(notes, strong("only on the new disks"))
+	}
+	if s.Kind == usage.StageRestore && e.Restore.IsTooEarly() {
+		notes = append(notes, strong("too early"))
+	}
 	const most = 3
 	for _, step := range steps[:min(len(steps), most)] {
 		if notes = append(notes, say(step.Does)); step.Loss != nil {
@@ -64,7 +77,7 @@ func (r *report) atStage(e *Event, s usage.Stage) string {
 	if len(steps) > most {
 		notes = append(notes, textfmt.Count(len(steps)-most, "more change", "more changes"))
 	}
-	if s.Kind == usage.StageRestore && e.DateOf(s, r.calendar()) != r.dayAfter(s.At) {
+	if s.Kind == usage.StageRestore && !e.HidesTime(s) && e.DateOf(s, r.calendar()) != r.dayAfter(s.At) {
 		notes = append(notes, "the date allows for a start at any hour")
 	}
 	if s.Kind == usage.StageStart && e.Deletes > 0 {

@@ -39,6 +39,9 @@ func (r Restore) Days(c calendar.Calendar) (days advice.CutDays) {
 	if c.Origin.IsZero() || r.Planned == 0 {
 		return days
 	}
+	if r.HasNoDay() {
+		return advice.CutDays{Cut: c.DayAfter(c.Age())}
+	}
 	first := r.firstDay(c)
 	days.Cut, days.LastCut = c.DayAfter(max(r.CutAt+r.delay(c), c.Age())), c.DayAfter(first-units.Day)
 	switch {
@@ -57,7 +60,7 @@ func (r Restore) Days(c calendar.Calendar) (days advice.CutDays) {
 type CutDays advice.CutDays
 
 // HavePassed reports whether it is too late for the cut.
-func (d CutDays) HavePassed() bool { return d.Cut > d.LastCut }
+func (d CutDays) HavePassed() bool { return d.LastCut != "" && d.Cut > d.LastCut }
 
 // Phrase returns words such as "cut on 2027-02-22. Restore on 2027-02-28 or later". They are empty without dates.
 func (d CutDays) Phrase(w Words) Phrase {

@@ -1,0 +1,217 @@
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/partsize/partsize/calc/units"
+	"github.com/partsize/partsize/cmd/internal/testsize"
+)
+
+// topicOfEvent has its times in minutes. short is kept without a cut, and factor is 1 without a load.
+type topicOfEvent struct{ megabytes, kept, short, factor int }
+
+// eventOfTopics is on three brokers, each of which has every partition. Its times are minutes, and count from its start.
+type eventOfTopics struct {
+	topics                       []topicOfEvent
+	unit, starts, lasts, restore int // lasts is 0 without a load
+	disk                         float64
+	added                        string // more disk space, or ""
+}
+
+func drawEventOfTopics(r *rand.Rand, n int) eventOfTopics {
+	const day = 24 * 60
+	e := eventOfTopics{unit: []int{10, 120, day, 3 * day}[n%4], starts: oneOfThese(r, 0, 0, 45, 362, 700, 1095) * day}
+	e.lasts = (1 + r.IntN(4)) * e.unit
+	e.restore = e.lasts + r.IntN(4)*e.unit
+	for range 1 + r.IntN(3) {
+		kept := 4 + r.IntN(6)
+		t := topicOfEvent{[]int{20, 10, 3, 1}[n%4] * (1 + r.IntN(3)), kept * e.unit, (1 + r.IntN(kept-2)) * e.unit, 2 + r.IntN(3)}
+		if e.topics != nil && r.IntN(2) == 0 {
+			t.factor = 1
+		}
+		e.topics = append(e.topics, t)
+	}
+	if len(e.topics) > 1 && r.IntN(3) == 0 { // the load has its records, and others pay for them
+		e.topics[0].short = e.topics[0].kept
+	}
+	e.disk = 3 * 4 * e.sum(-1, true)
+	if n%5 == 4 {
+		e.starts, e.lasts, e.restore, e.disk = 0, 0, max(e.restore, 30), e.sum(-1, true)/0.9
+		e.added = oneOfThese(r, fmt.Sprintf("disk=%.0fMB", 1.5*e.disk/1e6), "brokers=6")
+	}
+	return e
+}
+
+func (e eventOfTopics) line(restore string) string {
+	today, change := fmt.Sprintf("compare brokers=3 replicas=3 partitions=6 segment.bytes=256MiB disk=%.0fMB", e.disk/1e6), ""
+	for i, t := range e.topics {
+		today += fmt.Sprintf(" t%[1]d:throughput=%[2]dMB/s t%[1]d:retention=%[3]dmin", i, t.megabytes, t.kept)
+		if t.short < t.kept {
+			change += fmt.Sprintf(" t%d:retention=%dmin", i, t.short)
+		}
+		if t.factor > 1 && e.lasts > 0 {
+			change += fmt.Sprintf(" t%[1]d:throughput=%[2]dx t%[1]d:for=%[3]dmin", i, t.factor, e.lasts)
+		}
+	}
+	if e.lasts > 0 {
+		change += fmt.Sprintf(" in=%dmin", e.starts)
+	}
+	return fmt.Sprintf("%s --with%s restore=%s %s", today, change, restore, e.added)
+}
+
+// ofTopic adds up the minutes that no retention has deleted. At most, a retention check and a segment of each partition come on top.
+func (e eventOfTopics) ofTopic(t topicOfEvent, now int, atMost bool) float64 {
+	const check, segments, indexes = 6, 6 * 256 << 20, 1.01
+	deleted := now
+	if atMost {
+		deleted -= check
+	}
+	oldest := deleted - t.kept
+	if deleted >= 0 {
+		oldest = max(oldest, min(deleted, e.restore)-t.short)
+	}
+	if atMost && deleted >= 0 && now >= e.restore { // the last check under the cut may be that much earlier
+		oldest = min(oldest, max(deleted-t.kept, e.restore-check-t.short))
+	}
+	bytes := float64(now-oldest+(t.factor-1)*max(min(now, e.lasts)-max(oldest, 0), 0)) * 60e6 * float64(t.megabytes)
+	if atMost {
+		return bytes*indexes + segments
+	}
+	return bytes
+}
+
+func (e eventOfTopics) sum(now int, atMost bool) (bytes float64) {
+	for _, t := range e.topics {
+		bytes += e.ofTopic(t, now, atMost)
+	}
+	return bytes
+}
+
+func (e eventOfTopics) ends() int {
+	return e.restore + slices.MaxFunc(e.topics, func(a, b topicOfEvent) int { return a.kept - b.kept }).kept
+}
+
+// highest returns the most that the topics have from some minute on, if each may have its own maximum within some minutes.
+func (e eventOfTopics) highest(from, within int, atMost bool) (highest float64) {
+	step := max(e.unit/120, 1)
+	for now := from - within/step*step; now <= e.ends(); now += step {
+		var all float64
+		for _, t := range e.topics {
+			var own float64
+			for at := now; at <= now+within; at += step {
+				if e.ofTopic(t, at, atMost) > own && (at >= from || within > 0) {
+					own = e.ofTopic(t, at, atMost)
+				}
+				if at > e.ends() {
+					break
+				}
+			}
+			all += own
+		}
+		highest = max(highest, all)
+		now += within / 16 / step * step
+	}
+	return highest
+}
+
+// interval returns the most that the verdict cannot tell apart.
+func (e eventOfTopics) interval() int { return (2*(e.starts+e.ends()) + 30*24*60) / 1024 }
+
+func TestEachStageIsASumByTheMinute(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(236, 1))
+	for n := range testsize.Pick(6, 30) {
+		e := drawEventOfTopics(r, n)
+		line := e.line(fmt.Sprintf("%dmin", e.restore))
+		stages := map[string]float64{}
+		for _, s := range briefOfLine(t, line).Stages {
+			now, used, about := int(s.At/units.Minute)-e.starts, float64(s.Used), fmt.Sprintf("%s: %+v", line, s)
+			stages[s.ID] = used
+			least, most := e.sum(now, false), e.sum(now, true)
+			switch s.ID {
+			case "today", "start":
+				least, most = e.sum(-1, false), e.sum(-1, true)
+			case "cut":
+				least, most = e.sum(e.restore, false), e.sum(e.restore, true)
+				assert.InEpsilon(t, e.disk, float64(s.Size), 0.001, "the added space comes later: %s", about)
+			case "peak": // it has the level of the verdict
+				most = max(e.highest(0, 0, true), e.highest(0, e.interval()*min(len(e.topics)-1, 1), true))
+				assert.GreaterOrEqual(t, max(used, e.sum(-1, true))*1.01, e.highest(min(10, e.lasts), 0, false), about)
+				assert.GreaterOrEqual(t, max(e.sum(now, true), e.sum(now+6, true), e.sum(-1, true))*1.05, e.highest(min(10, e.lasts), 0, false), "at another time: %s", about)
+			case "second_peak":
+				most = e.highest(e.restore, 0, true)
+			}
+			if e.added == "brokers=6" && s.At > 0 { // the partitions divide unevenly
+				least /= 2
+			}
+			assert.True(t, 0.99*least <= used && used <= 1.01*most, "%s is not from %.0f to %.0f", about, least, most)
+		}
+		require.Contains(t, stages, "restore", line)
+		if second := e.highest(e.restore, 0, false); e.lasts > 0 && second > 1.1*max(e.sum(e.restore, true), e.sum(-1, true)) && stages["peak"] > 1.01*e.highest(e.restore, e.interval(), true) {
+			assert.GreaterOrEqual(t, stages["second_peak"], 0.99*second, line)
+		}
+	}
+}
+
+func TestAutoFitsWheneverSomeRestoreDoes(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(236, 2))
+	var fitting int
+	for n := range testsize.Pick(3, 16) {
+		var e eventOfTopics
+		for len(e.topics) < 2 {
+			e = drawEventOfTopics(r, n%4)
+		}
+		e.restore = e.lasts + r.IntN(2)*e.unit // the disks just hold the sum with that one
+		e.disk = max(e.highest(0, 0, true), e.sum(-1, true)) / 0.8
+		if briefOfLine(t, e.line("auto")).Status == "ok" {
+			fitting++
+			continue
+		}
+		for _, later := range []int{e.unit, 3 * e.unit, 10*e.unit + 2*e.interval()} {
+			line := e.line(fmt.Sprintf("%dmin", e.lasts+later))
+			assert.NotEqual(t, "ok", string(briefOfLine(t, line).Status), "auto has missed it: %s", line)
+		}
+	}
+	assert.Positive(t, fitting)
+}
+
+func TestALateEventIsFollowedToItsLastPeak(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(236, 3))
+	for n := range testsize.Pick(2, 8) {
+		starts := oneOfThese(r, 361, 365, 700, 1095)
+		sale := "compare brokers=6 disk=%dTB replicas=3 partitions=24 throughput=5MB/s retention=7d growth=0.1%%/month --with throughput=4x for=4d in=%dd retention=2d restore=4d "
+		horizon := []string{"", fmt.Sprintf("horizon=%dd", starts+4)}[n%2]
+		// A disk has 1.7 TB when the load ends, and 2.8 TB five days later.
+		assert.NotEqual(t, "ok", string(briefOfLine(t, fmt.Sprintf(sale, 3, starts)+horizon).Status), "%d days, %s", starts, horizon)
+		assert.Equal(t, "ok", string(briefOfLine(t, fmt.Sprintf(sale, 4, starts)+horizon).Status), "%d days, %s", starts, horizon)
+	}
+}
+
+func TestAReportsLinkKeepsTheDayOfItsFigures(t *testing.T) {
+	const sale = "compare brokers=6 disk=4TB replicas=3 disk.used=45% disk.growth=2GB/day retention=7d --with throughput=3x for=4d retention=3d restore=auto in="
+	for _, starts := range []string{"2027-11-26", "329d"} {
+		t.Setenv("SOURCE_DATE_EPOCH", "1798761600") // 2027-01-01
+		_, report, _ := runIn(t, strings.Fields(sale+starts+" --format md")...)
+		address := regexp.MustCompile(`\]\((https://\S+#\S+)\)`).FindStringSubmatch(report)[1]
+		assert.Contains(t, address, "today.date=2027-01-01")
+		if starts == "329d" { // a picture is the same on every day, so only the page turns that into a date
+			continue
+		}
+
+		t.Setenv("SOURCE_DATE_EPOCH", "1826668800") // six days before the sale
+		_, later, _ := runIn(t, "render", address, "--format", "md")
+		later, _, _ = strings.Cut(strings.Join(strings.Fields(later), " "), "](")
+		assert.Contains(t, later, "2027-11-26", starts)
+		assert.NotRegexp(t, `(?i)in 329 d`, later, starts)
+	}
+}
