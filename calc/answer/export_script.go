@@ -49,7 +49,7 @@ func (r *resolvedPlan) inScript(p *exportPart, short []core.Pair) advice.ScriptT
 			t.Cut = append(t.Cut, s)
 		}
 	}
-	for _, key := range enforcedBy(t.Lasting) {
+	for _, key := range advice.EnforcedBy(t.Lasting) {
 		if !slices.ContainsFunc(slices.Concat(t.Cut, t.Lasting), func(s advice.Setting) bool { return s.Key == key }) {
 			assumed, _ := c.After.KafkaValue(key)
 			t.Enforced = append(t.Enforced, core.Pair{Key: key, Value: cmp.Or(t.Known[key], assumed)})
@@ -62,27 +62,6 @@ func (r *resolvedPlan) inScript(p *exportPart, short []core.Pair) advice.ScriptT
 		}
 	}
 	return t
-}
-
-// enforcedBy returns the limits that have no effect before some settings, and have one after them.
-func enforcedBy(settings []advice.Setting) (keys []string) {
-	for _, s := range settings {
-		switch s.Key {
-		case conf.CleanupPolicy.String():
-			added := conf.PolicyIn(s.After) &^ conf.PolicyIn(s.Before)
-			if added.Deletes() {
-				keys = append(keys, conf.RetentionMs.String(), conf.RetentionBytes.String())
-			}
-			if added.Compacts() {
-				keys = append(keys, conf.MinCompactionLagMs.String(), conf.DeleteRetentionMs.String())
-			}
-		case conf.RemoteStorageEnable.String():
-			if s.After == "true" && s.Before != s.After {
-				keys = append(keys, conf.LocalRetentionMs.String(), conf.LocalRetentionBytes.String())
-			}
-		}
-	}
-	return keys
 }
 
 // metadataInScript returns the change of __remote_log_metadata that a broker property among the topic's settings stands for, if there is one.

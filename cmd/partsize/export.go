@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
@@ -18,7 +17,6 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
-	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
 
@@ -192,13 +190,7 @@ func withScanAge(e answer.Exported, s *answer.Scenario) answer.Exported {
 }
 
 // oldScan returns the warning for a scenario whose scan is over a day old now, or "". The answer may be nil.
-func oldScan(s *answer.Scenario, a *answer.Answer) string {
-	now, err := currentTime()
-	if err != nil {
-		now = time.Now()
-	}
-	return s.OldScan(units.Millis(now.UnixMilli()), a)
-}
+func oldScan(s *answer.Scenario, a *answer.Answer) string { return s.OldScan(presentTime(), a) }
 
 // changeExport is the export of a change of configs.
 type changeExport struct {

@@ -39,17 +39,20 @@ func runningClusters(t *testing.T) (sets [][]string) {
 func TestAnUnchangedClusterExportsNoCommand(t *testing.T) {
 	testsize.Slow(t)
 	for _, paths := range runningClusters(t) {
-		t.Run(filepath.Base(paths[0]), func(t *testing.T) {
-			for _, route := range []string{
-				"--format kafka-topics",
-				"--format kafka-topics --with max.disk.usage=85%",
-				"--with max.disk.usage=85%",
-			} {
-				exit, script, warnings := runIn(t, slices.Concat([]string{"export"}, paths, strings.Fields(route))...)
-				require.NotEqual(t, exitBad, exit, "%v %s: %s", paths, route, warnings)
-				assert.Empty(t, script, "%v %s", paths, route)
-				assert.NotRegexp(t, `--alter|Not changed, because|on the brokers\. Broker settings`, warnings, "%v %s", paths, route)
-			}
-		})
+		t.Run(filepath.Base(paths[0]), func(t *testing.T) { assertExportsNoCommand(t, paths) })
+	}
+}
+
+// assertExportsNoCommand exports the files of a running cluster without a change of a topic.
+func assertExportsNoCommand(t *testing.T, paths []string) {
+	for _, route := range []string{
+		"--format kafka-topics",
+		"--format kafka-topics --with max.disk.usage=85%",
+		"--with max.disk.usage=85%",
+	} {
+		exit, script, warnings := runIn(t, slices.Concat([]string{"export"}, paths, strings.Fields(route))...)
+		require.NotEqual(t, exitBad, exit, "%v %s: %s", paths, route, warnings)
+		assert.Empty(t, script, "%v %s", paths, route)
+		assert.NotRegexp(t, `--alter|Not changed, because|on the brokers\. Broker settings`, warnings, "%v %s", paths, route)
 	}
 }

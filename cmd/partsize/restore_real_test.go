@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/partsize/internal/kafkatest"
 )
 
@@ -104,7 +106,14 @@ func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
 	const kafkaConfigs = `kafka-configs.sh --bootstrap-server "$BOOTSTRAP_SERVER" `
 	const describe = kafkaConfigs + "--describe --all --entity-type topics"
 	before := c.shell(t, describe)
-	dir := tree(t, "configs.txt", before)
+	dir := tree(t, "configs.txt", before,
+		"topics.txt", c.shell(t, `kafka-topics.sh --bootstrap-server "$BOOTSTRAP_SERVER" --describe`),
+		"log-dirs.txt", c.shell(t, `kafka-log-dirs.sh --bootstrap-server "$BOOTSTRAP_SERVER" --describe`))
+	outputs := []string{filepath.Join(dir, "topics.txt"), filepath.Join(dir, "configs.txt"), filepath.Join(dir, "log-dirs.txt")}
+	assertExportsNoCommand(t, outputs)
+	_, changed, _ := runIn(t, slices.Concat([]string{"export"}, outputs, []string{"--with", "overrides:retention=11d"})...)
+	assert.Equal(t, 1, strings.Count(changed, "--alter"), "the same files permit a change: %s", changed)
+
 	exit, script, warnings := runIn(t, strings.Fields("export "+filepath.Join(dir, "configs.txt")+" brokers=1 disk=1TB partitions=1 replicas=1 throughput=1kB/s "+
 		"--with inherits:retention=2d overrides:retention=2d restore=3d new:throughput=1kB/s new:partitions=2 new:retention=1d")...)
 	require.Zero(t, exit, warnings)
@@ -141,6 +150,16 @@ func TestRealBrokersGetTheirConfigsBackAfterACut(t *testing.T) {
 	c.shell(t, kafkaConfigs+"--alter --entity-type brokers --entity-default --add-config log.retention.ms=43200000")
 	assert.Contains(t, step("restore --force"), "inherits needs retention.ms=432000000 as an override, because the brokers' default is now 43200000")
 	checkRecords()
+
+	snapshot := filepath.Join(dir, "snapshot.json")
+	runIn(t, "scan", "--bootstrap-server", c.Address(1, kafkatest.Plaintext), "--save", snapshot)
+	fromOldScan := func(retention string) string {
+		later := units.Millis(time.Now().UnixMilli()) + 2*units.Day
+		return c.shell(t, whatIfCommand(t, snapshot, later, "overrides:retention.ms", retention)+` 2>&1 || echo "failed"`)
+	}
+	assert.NotContains(t, fromOldScan("30d"), "failed")
+	assert.Regexp(t, `Scan again\.\s+failed`, fromOldScan("11d"), "the retention has been raised since the scan")
+	assert.Contains(t, c.shell(t, describe+" --entity-name overrides"), " retention.ms=2592000000 ")
 }
 
 // readToOffset reads the only partition of a topic from its start, and returns the first offset and the number of records.

@@ -137,6 +137,7 @@ func scan(t *terminal, args []string) error {
 			q.Unsaved, q.BootstrapServer = *save == "", options.BootstrapServer
 		}
 	}
+	q.PrintedAt = presentTime()
 	a, err := t.ask(answer.Load(in), q, format)
 	if err != nil {
 		return err

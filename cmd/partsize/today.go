@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strconv"
 	"time"
+
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says which day it is.
@@ -26,6 +28,15 @@ func currentTime() (time.Time, error) {
 		return time.Time{}, bad("specify the seconds since 1970, such as 1798761600", "SOURCE_DATE_EPOCH=%s: not a time", text)
 	}
 	return time.Unix(int64(seconds), 0).UTC(), nil
+}
+
+// presentTime is [currentTime] as a Unix time, for the age of a scan. It ignores an invalid SOURCE_DATE_EPOCH.
+func presentTime() units.Millis {
+	now, err := currentTime()
+	if err != nil {
+		now = time.Now()
+	}
+	return units.Millis(now.UnixMilli())
 }
 
 // reportTime is [currentTime] for an output whose dates depend on it. It warns once of a day that cannot be today.

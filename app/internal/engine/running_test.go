@@ -71,10 +71,11 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 		v := scanned(p, view.RunningPanel)
 		amount, err := units.ParseBytes(scanned(p, view.FreeSpacePanel).Amount)
 		require.NoError(t, err, paths)
-		cli, _ := p.askCLI(answer.Scan{Now: units.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))}, answer.JSON)
+		now := units.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))
+		cli, _ := p.askCLI(answer.Scan{Now: now}, answer.JSON)
 		assert.Equal(t, []string{cli.Brief().Status, cli.Brief().Headline}, []string{v.Status, plain(v.Headline)}, paths)
 
-		a, _ := p.askCLI(answer.Scan{Free: amount, On: v.Selected}, answer.JSON)
+		a, _ := p.askCLI(answer.Scan{Free: amount, On: v.Selected, PrintedAt: now}, answer.JSON)
 		options := scanned(p, view.FreeSpacePanel).Options
 		require.Len(t, options, len(a.Detail.(*answer.ScanResult).Free), paths)
 		for i, o := range a.Detail.(*answer.ScanResult).Free {

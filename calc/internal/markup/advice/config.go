@@ -113,6 +113,9 @@ func (p Printer) Alter(t Topic, loss string, changes ...core.Pair) (a Advice, ok
 	}
 	alter := p.Tool("kafka-configs.sh", "--alter", "--entity-type", "topics", "--entity-name", t.Name) + " "
 	a.Commands = []string{alter + strings.Join(configFlags(settings), " ")}
+	if p.IsOld {
+		a.Commands[0] = p.ifUnchanged(t, settings, a.Commands[0])
+	}
 	if !CanUndo(settings) {
 		a.Commands = slices.Insert(a.Commands, 0, p.Tool("kafka-configs.sh", "--describe", "--entity-type", "topics", "--entity-name", t.Name))
 		a.Notes = append(a.Notes, "Keep the output of --describe to undo the change, because Kafka keeps no old values.")
@@ -120,6 +123,25 @@ func (p Printer) Alter(t Topic, loss string, changes ...core.Pair) (a Advice, ok
 		a.Undo = []string{alter + strings.Join(configFlags(back), " ")}
 	}
 	return a, true
+}
+
+// ifUnchanged returns a command that fails instead of changing some settings, unless those and the limits that they bring into force still have
+// their old values. As in a [Script], a value that nobody has read must be Kafka's default.
+//
+//text:no
+func (p Printer) ifUnchanged(t Topic, settings []Setting, command string) string {
+	keys := EnforcedBy(settings)
+	for _, s := range settings {
+		keys = append(keys, s.Key)
+	}
+	var patterns []string
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(keys))) {
+		kafkas, _ := core.Input{}.KafkaValue(key)
+		patterns = append(patterns, "-e "+quote.Shell(" "+key+"="+cmp.Or(t.Overrides[key], t.Values[key], kafkas)+" "))
+	}
+	describe := p.Tool("kafka-configs.sh", "--describe", "--all", "--entity-type", "topics", "--entity-name", t.Name)
+	return fmt.Sprintf("if %s | grep -cF %s | grep -qx %d; then %s; else echo 'Nothing was changed, because the old config was not found. Scan again.' >&2; false; fi",
+		describe, strings.Join(patterns, " "), len(patterns), command)
 }
 
 // UndoTitle introduces [Advice.Undo].

@@ -77,6 +77,27 @@ func IsRetentionLimit(key string) bool {
 	return strings.HasSuffix(key, "retention.ms") || strings.HasSuffix(key, "retention.bytes")
 }
 
+// EnforcedBy returns the limits that have no effect before some settings, and have one after them.
+func EnforcedBy(settings []Setting) (keys []string) {
+	for _, s := range settings {
+		switch s.Key {
+		case conf.CleanupPolicy.String():
+			added := conf.PolicyIn(s.After) &^ conf.PolicyIn(s.Before)
+			if added.Deletes() {
+				keys = append(keys, conf.RetentionMs.String(), conf.RetentionBytes.String())
+			}
+			if added.Compacts() {
+				keys = append(keys, conf.MinCompactionLagMs.String(), conf.DeleteRetentionMs.String())
+			}
+		case conf.RemoteStorageEnable.String():
+			if s.After == "true" && s.Before != s.After {
+				keys = append(keys, conf.LocalRetentionMs.String(), conf.LocalRetentionBytes.String())
+			}
+		}
+	}
+	return keys
+}
+
 // scriptStep is one step, with a line for each of its topics.
 type scriptStep struct {
 	name  string

@@ -35,6 +35,8 @@ type Input struct {
 	Memo *Memo // may be nil
 	// CommandConfig is the path that printed commands pass as --command-config, or "".
 	CommandConfig string
+	// PrintedAt is the Unix time at which the commands are printed, or 0.
+	PrintedAt units.Millis
 	// Comparison is the command for the what-ifs that a scan does not simulate.
 	Comparison string
 	// WhatIfHorizon, which may be nil, returns the horizon for settings that replace measured ones, or 0 to keep that of a scan.
