@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // This file runs a case that is written as a command line.
@@ -76,6 +78,15 @@ var exportedFiles = map[string]string{
 	"cordon":       "node.id=1\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
 	"last-cordon":  "node.id=3\nlog.retention.hours=168\ncordoned.log.dirs=*\n",
 
+	"declared":        "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: orders}\nspec: {partitions: 2, replicas: 2, config: {retention.ms: 604800000}}\n",
+	"declared-plain":  "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: plain, labels: {strimzi.io/cluster: prod}}\nspec: {partitions: 2, replicas: 2}\n",
+	"strimzi-cluster": "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: prod}\nspec: {kafka: {config: {log.retention.hours: 168}}}\n",
+	"looped":          "resource \"kafka_topic\" \"all\" {\n  for_each = toset([\"a\", \"b\"])\n  name = each.key\n  partitions = 2\n  replication_factor = 2\n  config = { \"retention.ms\" = \"604800000\" }\n}\n",
+	"metadata-broker": "node.id=1\nrlmm.config.remote.log.metadata.topic.retention.ms=2592000000\n",
+	"metadata-table":  "name,partitions,retention.ms\n__remote_log_metadata,50,40d\norders,2,7d\n",
+	"metadata-all":    "All configs for topic __remote_log_metadata are:\n  retention.ms=86400000 sensitive=false synonyms={STATIC_BROKER_CONFIG:log.retention.ms=86400000}\n",
+	"full-broker":     "node.id=1\nprocess.roles=broker\nlisteners=PLAINTEXT://:9092\nlog.dirs=/a\n",
+
 	// These are pairs of listings. Each broker has all its replicas in one of two log directories.
 	"uneven":  strings.Join(twoListings("1,2,3", "1,2 1,2", "1,2 1,2", "1,2 1,2", "2,3 2,3"), nextFile),
 	"skewed":  strings.Replace(strings.Join(twoListings("1,2,3", "2,3 2,3", "1,2 1,2", "1,2 1,2"), nextFile), `-0","size":1`, `-0","size":3`, 2),
@@ -119,7 +130,7 @@ func readCaseInput(words string) (in caseInput) {
 			in.Settings = append(in.Settings, pairs(word)...)
 		}
 	}
-	in.Topic, in.Service = in.flags.Get("--topic"), in.flags.Get("--service")
+	in.Topic, in.Service, in.Read = in.flags.Get("--topic"), in.flags.Get("--service"), formats.ReadFiles
 	return in
 }
 
@@ -149,11 +160,17 @@ func (in caseInput) addTo(d answer.Document) answer.Document {
 }
 
 // changeBetween returns the change from one input to another. With --plan=QUESTION, a saved plan has both, and with --saved=QUESTION
-// it has the first.
+// it has the first. With --link=OPTION, each input is a link.
 func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 	isChange := changes.Settings != nil || changes.Files != nil
 	c = answer.Change{After: answer.Load(today.Input), FromDefaults: today.has("--from-defaults")}
 	switch {
+	case today.has("--link"):
+		options := pairs(today.flags.Get("--link"))
+		if c.After = answer.LoadLink(link.Override(today.Settings, changes.Settings), options, nil); isChange {
+			c.Before = answer.LoadLink(today.Settings, options, nil)
+		}
+		return c, nil
 	case today.has("--plan"):
 		plan := today.addTo(answer.Document{})
 		if today.Files != nil {
@@ -163,7 +180,7 @@ func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 		}
 		plan = changes.addTo(plan)
 		plan.Question = today.flags.Get("--plan")
-		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic, Service: today.Service})
+		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic, Service: today.Service, Read: today.Read})
 	case today.has("--saved"):
 		plan := today.addTo(answer.Document{Question: today.flags.Get("--saved")})
 		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic})
@@ -175,6 +192,7 @@ func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 }
 
 // exportOf returns the export of a command line. It has the value that --for solves for, and --advice returns that answer instead.
+// With --checked, it is the script that old figures get. --on=DATE completes it for that day.
 func exportOf(ctx context.Context, line string) (e answer.Exported, err error) {
 	first, second, _ := strings.Cut(line, "--with")
 	today := readCaseInput(first)
@@ -202,6 +220,13 @@ func exportOf(ctx context.Context, line string) (e answer.Exported, err error) {
 		e.Text = fmt.Sprint(plainSpaces(text.String()), " LOSES ", a.Brief().Shortened)
 	case isPlan:
 		e, err = answer.ExportTopics(ctx, change.After, a, export.Format(format))
+	case format == "placement":
+		var p answer.Placement
+		p, err = answer.ExportPlacement(ctx, change.After, a)
+		e.Incomplete, e.Warnings, e.Undo = p.Incomplete, slices.Concat(p.Missing, p.Warnings), p.Undo
+		for _, step := range p.Steps {
+			e.Text += "STEP " + step.Text + " " + step.Code + " "
+		}
 	case format == "reassignment":
 		var m answer.Moves
 		m, err = change.Moves(ctx)
@@ -215,6 +240,12 @@ func exportOf(ctx context.Context, line string) (e answer.Exported, err error) {
 		e.Text += m.Script + m.Instructions()
 	default:
 		e, err = change.Export(ctx, cmp.Or(export.Format(format), export.KafkaConfigs))
+	}
+	if today.has("--checked") {
+		e = e.Checked()
+	}
+	if day, invalid := time.Parse(time.DateOnly, today.flags.Get("--on")); invalid == nil {
+		e = e.On(day)
 	}
 	return e, err
 }

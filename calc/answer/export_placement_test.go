@@ -271,8 +271,8 @@ func TestGuardsAPlanIsCreatedOnTheScannedBrokers(t *testing.T) {
 		Topics: []answer.DocumentRow{{Name: "orders", Settings: pairs("topic.produce=5MB/s partitions=24 replication.factor=3 retention.ms=3d")}},
 	}, answer.Input{})
 	a := ask(t, s, s.Question())
-	on := func(brokers int) answer.Placement {
-		c := newMovingCluster(brokers, 1, 1, func() units.Bytes { return 1e12 })
+	on := func(brokers int, disk units.Bytes) answer.Placement {
+		c := newMovingCluster(brokers, 1, 1, func() units.Bytes { return disk })
 		c.add("other", map[string]string{"retention.ms": "-1"}, 0, [][]int32{{firstBrokerID}})
 		p, err := answer.ExportPlacement(t.Context(), s, a, inventory.Source{Name: "cluster.json", Data: []byte(c.file())})
 		require.NoError(t, err)
@@ -284,11 +284,13 @@ func TestGuardsAPlanIsCreatedOnTheScannedBrokers(t *testing.T) {
 	assert.True(t, p.NeedsScan)
 	assert.Empty(t, p.Steps)
 
-	p = on(4)
+	p = on(4, 1e12)
 	assert.Regexp(t, "needs 6 brokers, but the cluster has 4", p.Missing)
-	assert.Empty(t, p.Steps)
+	assert.Equal(t, answer.Placement{Title: p.Title, Missing: p.Missing, NeedsScan: true, Incomplete: true}, p, "no steps and no figures")
 
-	p = on(6)
+	assert.False(t, on(4, 2e12).Incomplete, "fewer brokers with larger disks suffice")
+
+	p = on(6, 1e12)
 	require.False(t, p.Incomplete, "%+v", p)
 	assert.Regexp(t, `--topic orders --replica-assignment (10[1-6][:, ]){72}`, p.Steps[0].Code)
 	assert.NotContains(t, p.Steps[0].Code, "other")
