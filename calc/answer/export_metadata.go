@@ -28,8 +28,8 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	now := c.After.in.MetadataSettings()
 	changes := c.added(core.MetadataTopicName+":", old, now)
 	property := c.added("", oldSettings, c.After.in.Input.Settings).Get(effect.MetadataRetention)
-	if property != "" && now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
-		changes = changes.With("retention.ms", property)
+	if now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
+		changes = changes.With("retention.ms", property) // an empty one adds nothing
 	}
 	if c.Before == nil && c.After.link != nil && format == export.KafkaConfigs { // a link has the pasted values among its settings
 		if today := c.After.in.Today(core.MetadataTopicName); today.Complete {
@@ -49,8 +49,8 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 		baseline = baseline.With("retention.ms", cmp.Or(oldSettings.Get(effect.MetadataRetention), metadataProperty(inv)))
 	}
 	for i := 0; i < len(changes) && t.Read != nil; i++ {
-		if s, ok := t.Read.Setting(changes[i].Key); ok && s.Origin != kafkaconf.OriginInherited {
-			baseline = baseline.With(s.Key, s.Value)
+		if s, _ := t.Read.Setting(changes[i].Key); s.Origin != kafkaconf.OriginInherited {
+			baseline = baseline.With(s.Key, s.Value) // a missing setting is empty, and adds nothing
 		}
 	}
 	t.today = c.todayOf(t.Name, old)

@@ -95,10 +95,9 @@ func (r *resolvedPlan) ordersMoves() bool {
 // withExpectedValue gives a config the old value that a script checks for. If nobody has stated that of a limit, it is the default, which the
 // simulation has assumed too.
 func (t *TopicChange) withExpectedValue(s advice.Setting, isCut bool) advice.Setting {
-	isLimit := advice.IsRetentionLimit(s.Key)
 	switch {
 	case s.Before != "":
-	case isLimit && s.After == "-1", !isLimit && effect.RuleOf(s.Key).Loss != effect.Retained: // no old value keeps more records
+	case s.After == "-1", !advice.IsRetentionLimit(s.Key) && effect.RuleOf(s.Key).Loss != effect.Retained: // no old value keeps more records
 		s.Before = advice.AnyValue
 	default:
 		s.Before, _ = t.Before.KafkaValue(s.Key)
@@ -116,7 +115,7 @@ func (e *Exported) setScript(script advice.Script) {
 
 // Checked returns the export as a script that checks the old values, if it has commands that change an existing topic.
 func (e Exported) Checked() Exported {
-	if e.script != nil && !e.isScript {
+	if e.script != nil {
 		e.isScript = true
 		e.setScript(*e.script)
 	}

@@ -44,7 +44,7 @@ func (s *Scenario) tooEarly(ctx context.Context, today *Scenario) string {
 		return ""
 	}
 	switch worst, fullAt := early.disks.Worst, early.disks.FullAt(); {
-	case fullAt != units.Never && rollout.IsSooner(fullAt, whole.disks.FullAt()):
+	case rollout.IsSooner(fullAt, whole.disks.FullAt()):
 		return early.filling().AtTodaysThroughput()
 	case fullAt == units.Never && worst.Peak-worst.Size/100 > whole.disks.Worst.Peak:
 		return rollout.AboveLimitAtTodaysThroughput(Percent(worst.Peak, worst.Size))
