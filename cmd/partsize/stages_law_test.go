@@ -165,13 +165,16 @@ func TestAutoFitsWheneverSomeRestoreDoes(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(236, 2))
 	var fitting int
-	for n := range testsize.Pick(3, 16) {
+	for n := range testsize.Pick(4, 16) {
 		var e eventOfTopics
 		for len(e.topics) < 2 {
 			e = drawEventOfTopics(r, n%4)
 		}
-		e.restore = e.lasts + r.IntN(2)*e.unit // the disks just hold the sum with that one
-		e.disk = max(e.highest(0, 0, true), e.sum(-1, true)) / 0.8
+		var peak units.Bytes // a restore at the end of the load just fails to fit
+		for _, s := range briefOfLine(t, e.line(fmt.Sprintf("%dmin", e.lasts))).Stages {
+			peak = max(peak, s.Used)
+		}
+		e.disk = float64(peak) / 0.802
 		if briefOfLine(t, e.line("auto")).Status == "ok" {
 			fitting++
 			continue
