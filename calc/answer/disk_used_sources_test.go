@@ -85,6 +85,15 @@ func TestTheFixOfASmallerPoolHoldsTodaysData(t *testing.T) {
 	assert.Equal(t, answer.OK, replace(132).Status)
 }
 
+func TestStrimziRejectsOnlyASmallerVolumeOfTodaysPools(t *testing.T) {
+	t.Parallel()
+	today := usedWith("disk.used=30% replicas=3 retention=7d today=steady-state", nodePool("first", 3, 150))
+	for pool, isRejected := range map[string]bool{"first": true, "second": false} {
+		b := ask(t, today, answer.Compare{With: today.With([]inventory.Source{nodePool(pool, 3, 100)})}).Brief()
+		assert.Equal(t, isRejected, b.Status == answer.StatusFails, b.Headline)
+	}
+}
+
 func TestAComparisonListsAChangedNumberOfBrokers(t *testing.T) {
 	t.Parallel()
 	today := usedWith("disk.used=30% replicas=3", nodePool("first", 6, 150))
