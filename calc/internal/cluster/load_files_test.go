@@ -12,7 +12,7 @@ import (
 // writes into a shared one. An entry also covers everything in its elements.
 const unchanging = `
 	Use.BrokerKeys Use.Overrides logs
-	origins unknown inUsedSpace rise.topics rise.standIns rise.limits emptiedDirs receivers order settings.keys brokerPlaces[].Place.keys Changes[].Place.keys
+	origins unknown rise.topics rise.standIns rise.limits emptiedDirs receivers order settings.keys brokerPlaces[].Place.keys Changes[].Place.keys
 	realCluster.brokers realCluster.racks realCluster.topics realCluster.recounted realCluster.unreached realCluster.sizes realCluster.obstacles realCluster.lagging
 	reassignment.Reassignment.Kept reassignment.removed reassignment.positions reassignment.factors reassignment.today
 	Topics[].Skew.Weights Topics[].Skew.Keys Topics[].Place.keys Topics[].origins Topics[].unknown
