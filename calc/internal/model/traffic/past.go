@@ -144,6 +144,24 @@ func (p *past) weigh() {
 	}
 }
 
+// withUsualStart returns the comparable cells, of which the n youngest have the median amount of their slots on the earlier days. A rise
+// within today distorts all of today's shares, and thereby the weights. Those of the result do not depend on it.
+func (p *past) withUsualStart(n int) cells {
+	usual := past{cells: slices.Clone(p.comparable())}
+	if p.Span < shapeDays*day || n >= cellsPerDay {
+		return usual.cells
+	}
+	for i := range n {
+		var amounts []int64
+		for j := i + cellsPerDay; j < len(usual.cells); j += cellsPerDay {
+			amounts = append(amounts, usual.cells[j].amount)
+		}
+		usual.cells[i].amount = intmath.Median(amounts)
+	}
+	usual.weigh()
+	return usual.cells
+}
+
 // hasHours reports whether the cells within a day can be compared.
 func (p *past) hasHours() bool { return !p.batches && p.Step <= coarseStep }
 

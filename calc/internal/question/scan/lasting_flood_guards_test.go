@@ -77,9 +77,8 @@ func TestGuardsAnAlarmStaysWhileItsFloodLasts(t *testing.T) {
 	}
 }
 
-// A scan has no memory, so an alarm may become an early notice in two cases. An old batch enters the hours that are compared, after which
-// a younger flood has no alarm either. Or the noise of the traffic is near the limit of calm, and the flood's effect on the estimate of
-// the daily cycle takes it beyond.
+// A scan has no memory, so an alarm may become an early notice as time passes, but only if a younger flood then has no alarm either. An old
+// batch can enter the hours that are compared, and noise near the limit of calm can pass it when the hours fall into other cells.
 func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 	t.Parallel()
 	for name, draw := range histories {
@@ -106,7 +105,7 @@ func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 							return true
 						}
 						_, _, younger := after(age, first).lead(t)
-						return r.LogDirs[0].EarlyNotice != nil && (!younger.AtRisk || name == "restless")
+						return r.LogDirs[0].EarlyNotice != nil && !younger.AtRisk
 					}
 					what := fmt.Sprintf("%s, seed %d, %.0f B/s", name, seed, flood)
 					alarms = append(alarms,
