@@ -45,9 +45,8 @@ func (e *Evaluation) balance(kafka *layout) *layout {
 		}
 	}
 	if isOptional && b.today.AssumesRacks && b.today.Kept == nil && !c.WithinBrokers {
-		const percent = 100
 		c.WithinBrokers = true
-		if within, peak := b.plan(c, order), e.scaledPeak(l); e.scaledPeak(within)-peak <= peak/percent {
+		if within := b.plan(c, order); e.Placement.DoesAsWell(e.scaledPeak(within), e.scaledPeak(l), e.disk) {
 			l = within
 		}
 	}
@@ -85,6 +84,12 @@ func (e *Evaluation) newBalancing(kafka *layout) *balancing {
 		b.shift = 24
 	}
 	return b
+}
+
+// DoesAsWell reports whether a peak is at most 1 % above the best one, and does not pass the usage limit where that one stays below it.
+func (c *Cluster) DoesAsWell(peak, best, size units.Bytes) bool {
+	limit := units.Bytes(intmath.MulDiv(int64(size), c.UsageLimit, 100*100))
+	return peak-best <= best/100 && (peak <= limit || best > limit)
 }
 
 // plan returns the layout that the planner chooses. order has the indexes of the cluster's topics.
