@@ -257,7 +257,7 @@ func TestGuardsTheTimesBesideAnOldScanCountFromToday(t *testing.T) {
 		setEvening(t, c.today)
 		line := oldSnapshot + " disk=900TB --with throughput=2x for=1d orders:retention=1d " + c.times
 		_, script, warnings := runIn(t, strings.Fields("export "+line)...)
-		assert.Regexp(t, fmt.Sprintf(`cut +%s to .*\n.*restore +from %s`, c.cutsOn, c.restoresOn), script, "%v: %s", c, warnings)
+		assert.Regexp(t, fmt.Sprintf(`cut +on %s\b.*\n.*restore +from %s`, c.cutsOn, c.restoresOn), script, "%v: %s", c, warnings)
 		assert.Contains(t, script, "not_before "+c.restoresOn, c)
 		assert.Equal(t, c.age, regexp.MustCompile(`\d+ days old`).FindString(strings.ReplaceAll(script, "\n# ", " ")), c)
 		for _, date := range regexp.MustCompile(`\b20\d\d-\d\d-\d\d\b`).FindAllString(script, -1) {

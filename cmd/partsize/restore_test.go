@@ -104,10 +104,10 @@ func TestGuardsARetentionThatNeverFitsAgainStillHasItsDays(t *testing.T) {
 		assert.InDelta(t, s.peak(s.lasts), number(3), 3, cut)
 
 		_, script, _ := runIn(t, strings.Fields("export "+cut+" --topic clicks")...)
-		assert.Regexp(t, fmt.Sprintf(`cut +%s to .*\n.*restore +with --force, not before %s`, date(s.starts), date(s.starts+after+1)), script, cut)
+		assert.Regexp(t, fmt.Sprintf(`cut +on %s\b.*\n.*restore +with --force, not before %s`, date(s.starts), date(s.starts+after+1)), script, cut)
 	}
 	_, script, _ := runIn(t, strings.Fields("export brokers=6 disk=4TB replicas=3 disk.used=93% retention=7d --with retention=5d restore=auto --topic clicks")...)
-	assert.Regexp(t, `cut +2027-01-01 to .*\n.*restore +with --force, once the disks have room`, script, "without a load, the day of the restore changes nothing")
+	assert.Regexp(t, `cut +on 2027-01-01\b.*\n.*restore +with --force, once the disks have room`, script, "without a load, the day of the restore changes nothing")
 }
 
 func TestGuardsASizeLimitThatEndsKeepsAsLittleAsOneThatStays(t *testing.T) {

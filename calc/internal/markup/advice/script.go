@@ -50,10 +50,11 @@ type AddedPartitions struct {
 
 // CutDays is the dates of a cut that ends, such as 2027-11-26. A step that has no day to run on needs [Force].
 type CutDays struct {
-	Cut, LastCut string
-	Restore      string // the first day of the restore; "" if the old retention never fits
-	Lowest       string // then the day before which a restore does more harm, or ""
-	LoadEnds     string // the last day on which a load may end, or ""
+	Cut      string // the day on which to cut
+	LastCut  string // the day after which the step refuses
+	Restore  string // the first day of the restore; "" if the old retention never fits
+	Lowest   string // then the day before which a restore does more harm, or ""
+	LoadEnds string // the last day on which a load may end, or ""
 }
 
 // The steps of a script.

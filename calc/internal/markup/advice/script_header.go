@@ -72,7 +72,7 @@ func (l scriptLine) rows(step string) (rows [][]string) {
 	return rows
 }
 
-// when says on which days a step runs.
+// when says on which day to run a step. A later cut still runs, but a disk may be full by then.
 func (s Script) when(step string) string {
 	switch d := s.Days; {
 	case step == StepMoved:
@@ -86,7 +86,7 @@ func (s Script) when(step string) string {
 	case step == StepCut && d.LastCut != "" && d.Cut > d.LastCut:
 		return fmt.Sprintf("until %s", d.LastCut)
 	case step == StepCut && d.LastCut != "":
-		return fmt.Sprintf("%s to %s", d.Cut, d.LastCut)
+		return fmt.Sprintf("on %s", d.Cut)
 	case step == StepCut && s.IsLater:
 		return fmt.Sprintf("on its day, with %s", Force)
 	}

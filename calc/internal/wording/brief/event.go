@@ -156,7 +156,7 @@ func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
 				restore := &rows[len(rows)-1]
 				row.Label, row.Note = restore.Label, w.Join("; ", Text(restore.Note), e.refilled(w, s)).String()
 				if e.UntilSpace.Size > 0 && !e.Restore.HasNoDay() {
-					row.Note = w.Join(", ", w.Say("of the new disks"), Text(restore.Note)).String()
+					row.Note = e.noteOfNewDisks(w, e.Stages[i-1], s).String()
 				}
 				rows = rows[:len(rows)-1]
 			}
@@ -168,6 +168,15 @@ func (e *Event) Rows(w Words, rising []Bar) (rows []Bar) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// noteOfNewDisks has room for only one time: the first day of the restore if it has a date, or else when the disks reach the level of the row.
+func (e *Event) noteOfNewDisks(w Words, restore, after usage.Stage) Phrase {
+	when := e.refilled(w, after)
+	if restore.Date != "" && e.hasDayOfRestore() {
+		when = e.note(w, restore)
+	}
+	return w.Join(", ", w.Say("of new disks"), when)
 }
 
 func (e *Event) note(w Words, s usage.Stage) Phrase {
@@ -281,7 +290,9 @@ func (e *Event) LevelsOfSteps(w Words) (cut, restore Phrase) {
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil {
 		cut = w.Say("%s, and %s at the peak", share(before), share(peak))
 	} else if lowered := e.Stages.Of(usage.StageCut); lowered != nil {
-		cut = w.Say("from %s to %s", share(before), share(lowered))
+		if cut = w.Say("from %s to %s", share(before), share(lowered)); e.IsAtBest {
+			cut = w.Say("%s at best", cut)
+		}
 	}
 	switch at, after := e.Stages.Of(usage.StageRestore), e.Stages.Of(usage.StageAfter); {
 	case at != nil && e.refillOf(*at) != nil && e.UntilSpace.Size > 0:
