@@ -27,6 +27,9 @@ type Next struct {
 // String returns the text of the step.
 func (n Next) String() string { return n.Text }
 
+// Repeats reports whether two steps ask for the same settings of one topic.
+func (n Next) Repeats(other Next) bool { return n.Topic != "" && n == other }
+
 // CommandLine returns the complete command of a step of the kind [Command] or [KafkaTool]. It may have placeholders.
 func (n Next) CommandLine() string {
 	if n.Kind == KafkaTool {

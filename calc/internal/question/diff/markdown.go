@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	output "github.com/partsize/partsize/calc/internal/markup/layout"
 	escape "github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
@@ -64,7 +65,10 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 	for _, fault := range r.faults() {
 		alerts = append(alerts, escape.Markdown(r.words().Sentences(fault.Says)))
 	}
-	for _, g := range top.Gaps[:min(len(top.Gaps), maxGaps)] {
+	for i, g := range top.Gaps[:min(len(top.Gaps), maxGaps)] {
+		if slices.ContainsFunc(top.Gaps[:i], func(earlier gap.Gap) bool { return g.Next.Repeats(earlier.Next) }) {
+			continue
+		}
 		missing := fmt.Sprintf("Missing: %s", code(g.Missing))
 		if g.Next.Text != "" {
 			missing += fmt.Sprintf(" (%s)", code(g.Next.Text))

@@ -1,8 +1,10 @@
 package diff
 
 import (
+	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -47,17 +49,34 @@ func (r *Result) moreSegmentsOnDisk(t *Topic) units.Bytes {
 	return times(t.after.log.SegmentBytes, min(most, partitions))
 }
 
+// allMoreSegmentsOnDisk returns the most that all topics can add to one log directory.
+func (r *Result) allMoreSegmentsOnDisk() (added units.Bytes) {
+	for i := range r.Topics {
+		added = intmath.Add(added, r.moreSegmentsOnDisk(&r.Topics[i]))
+	}
+	return added
+}
+
+// segmentsFinding returns the level above the limit that the fullest disk can reach in that way. It is "" if there is none, or if the disks
+// can hold more of which the size is unknown.
+func (r *Result) segmentsFinding() string {
+	if !r.hasUsedSpace || !r.segmentsMayPassLimit() || r.some((*Topic).mayGrow) {
+		return ""
+	}
+	most := Dir{Peak: intmath.Add(r.Disk.Fullest.Peak, r.allMoreSegmentsOnDisk()), Size: r.Disk.Fullest.Size}
+	if !r.Disk.above(most) {
+		return ""
+	}
+	return fmt.Sprintf("More or larger segments can take the fullest disk up to %s.", format.Share(most.Peak, most.Size))
+}
+
 // segmentsMayPassLimit reports whether those of all topics can take a log directory above the usage limit.
 func (r *Result) segmentsMayPassLimit() bool {
 	d := r.Disk
 	if d == nil || d.above(d.Fullest) {
 		return false
 	}
-	var added units.Bytes
-	for i := range r.Topics {
-		added = intmath.Add(added, r.moreSegmentsOnDisk(&r.Topics[i]))
-	}
-	smallest := d.Fullest.Size
+	added, smallest := r.allMoreSegmentsOnDisk(), d.Fullest.Size
 	for _, b := range r.brokers.Brokers {
 		for _, dir := range b.Dirs {
 			if dir.Size > 0 {

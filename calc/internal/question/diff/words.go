@@ -172,7 +172,7 @@ func (r *Result) findings(q quote, headline ...brief.Part) (paragraphs []string)
 	if !slices.ContainsFunc(headline, r.tellsWholeLoss) {
 		paragraphs = append(paragraphs, r.lostRecords(q))
 	}
-	paragraphs = append(append(paragraphs, r.limitFinding(q)), r.rejectedWrites(q)...)
+	paragraphs = append(append(paragraphs, r.limitFinding(q), r.segmentsFinding()), r.rejectedWrites(q)...)
 	for _, f := range []struct {
 		flag Flag
 		text string
