@@ -15,6 +15,9 @@ import (
 // quantity, such as the total partition count. A verdict without an Effect gets that of its rule from the caller.
 func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	b := rule.Bound
+	if b.Key == "retention.ms" && r.shared.Value != "" && r.followsInstance(t) {
+		return r.boundOfShared(rule, t)
+	}
 	a := r.amountOf(t, b.Key)
 	f, isFact := factOf(b.Key)
 	partial := !a.known && (needsTraffic(b.Key) || strings.HasPrefix(b.Key, "stored.")) && a.n > b.Most // the topics without a throughput can only add to the others

@@ -67,6 +67,19 @@ func (r *Request) ownRetention(t *Topic) int64 {
 	return retention
 }
 
+// boundOfShared is [Request.bound] for the retention time of the instance. Only a topic that asks for a value beyond the bound is blamed.
+func (r *Request) boundOfShared(rule *Rule, t *Topic) *Verdict {
+	if ofInstance, _ := r.number(t, "retention.ms"); ofInstance >= rule.Bound.Least && ofInstance <= rule.Bound.Most {
+		return nil
+	}
+	alone, own := *r, *t
+	alone.shared, own.memo = SharedRetention{}, nil // the cache has the value of the instance
+	if retention := r.ownRetention(t); retention >= 0 && retention < rule.Bound.Least && more(int64(r.LongestRetention()), rule.Bound.Most) {
+		return nil // it gets the longer time of another topic
+	}
+	return alone.bound(rule, &own)
+}
+
 // cutAlone rejects a change that shortens the retention time of a topic, while the instance needs a longer one.
 func (r *Request) cutAlone(t *Topic) *Verdict {
 	if r.Before == nil || r.shared.Value == "" || !r.followsInstance(t) {
