@@ -46,13 +46,13 @@ type Piece struct {
 
 // SeriesOptions controls [ReadSeries]. The zero value is valid.
 type SeriesOptions struct {
-	MaxPieces int               // 0 means 2,000
+	MaxPieces int               // 0 means 2,100
 	Unit      RateUnit          // for a file that names no unit; if empty, such a file is an error
 	Progress  func(bytes int64) // if set, called periodically with the number of bytes read
 }
 
 const (
-	defaultMaxPieces = 2000
+	defaultMaxPieces = 2100    // a week at five minutes has 2,016
 	seriesWindow     = 1 << 20 // rows that are kept for sorting
 	seriesLineLimit  = 64 << 10
 	seriesBuffer     = 256 << 10

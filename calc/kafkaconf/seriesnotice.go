@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -68,8 +69,13 @@ func (s *seriesReader) rowNotices(from kind) []Notice {
 func (s *seriesReader) notices(series *Series) []Notice {
 	out := slices.Concat(s.layout.notices, s.layout.clock.notices(s.usual), s.rowNotices(0))
 	if s.reducer.width > 0 {
-		out = append(out, Notice{Effect: Harmless, Text: fmt.Sprintf("%s rows were merged into %s periods of up to %s; totals are preserved, but shorter bursts are averaged",
-			textfmt.Number(s.rows), textfmt.Number(len(series.Pieces)), s.reducer.width)})
+		perSecond := intmath.MulDiv(s.reducer.peak, int64(units.Second), intmath.Mul(int64(s.layout.precision), int64(s.layout.period)))
+		peak := fmt.Sprintf("%s/s", units.Bytes(perSecond).Decimal())
+		if series.Unit == RecordsPerSecond {
+			peak = fmt.Sprintf("%s records/s", textfmt.Number(perSecond))
+		}
+		out = append(out, Notice{Effect: Harmless, Text: fmt.Sprintf("%s rows were merged into %s periods of up to %s; totals are preserved, but shorter bursts are averaged, such as the file's peak of %s",
+			textfmt.Number(s.rows), textfmt.Number(len(series.Pieces)), s.reducer.width, peak)})
 	}
 	return out
 }

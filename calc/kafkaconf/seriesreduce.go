@@ -13,6 +13,7 @@ type reducer struct {
 	limit  int
 	width  units.Millis // pieces are merged while they are no longer than this together; 0: only equal rates are merged
 	pieces []rawPiece
+	peak   int64 // the highest rate that was added
 }
 
 // rawPiece is a piece whose amount is the sum of rate times length, as a 128-bit number.
@@ -37,9 +38,11 @@ func (r *reducer) add(length units.Millis, value int64, weight units.Millis) {
 	next := rawPiece{length: length, rate: -1}
 	next.hi, next.lo = bits.Mul64(uint64(value), uint64(weight))
 	if next.hi < uint64(length) {
-		if rate, rest := bits.Div64(next.hi, next.lo, uint64(length)); rest == 0 && rate <= math.MaxInt64 {
+		rate, rest := bits.Div64(next.hi, next.lo, uint64(length))
+		if rest == 0 && rate <= math.MaxInt64 {
 			next.rate = int64(rate)
 		}
+		r.peak = max(r.peak, int64(min(rate, math.MaxInt64)))
 	}
 	if n := len(r.pieces); n > 0 {
 		last := &r.pieces[n-1]

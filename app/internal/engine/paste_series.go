@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"strings"
+
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/core"
 )
@@ -17,5 +19,6 @@ func (j *job) pasteSeries() view.SeriesPaste {
 		return view.SeriesPaste{Errors: append(read.problems, howToExportSeries)}
 	}
 	entries, isWhole := core.CutWholeTopic(read.Topics[0].Settings.Get(view.SeriesKey))
+	entries = strings.ReplaceAll(entries, " ", "") // a link's list of topics has no spaces, so it would repeat the series to restore them
 	return view.SeriesPaste{Entries: entries, OfPartition: !isWhole, Topic: all[0].Series.Topic, Warnings: read.rows().Warnings}
 }
