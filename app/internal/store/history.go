@@ -74,5 +74,7 @@ func (s *Store) renamePlan(id string) {
 			}
 		}
 	}
-	s.PlanID, s.Edited = id, s.Edited || s.tooLong
+	address := s.Address()
+	s.PlanID = id
+	s.Edited = s.Edited || s.tooLong || s.Address() != address // the earlier ID may now be that of another tab's plan
 }
