@@ -22,6 +22,7 @@ type content struct {
 	formats      []view.Choice
 	pictures     []picture
 	dataNote     string // what the CSV holds; "" if there is none
+	lacksData    bool   // there is neither a CSV nor a JSON
 	data, config view.Panel[view.Export]
 
 	link     store.SharedLink
@@ -65,9 +66,13 @@ func collect(p *ui.Page, result *view.Result) *content {
 	case link.SizingView, link.ServiceView, link.ClusterView:
 		c.addPlan(p)
 	default:
-		if p.Store.IsTiered() || p.Store.ViewName() == link.TieredView {
+		switch overruled := c.overruled(p); {
+		case overruled != nil: // the screen withholds the simulation of the partition too
+			c.addPicture("Disk usage of the instance", overruled.Instance)
+			c.lacksData = true
+		case p.Store.IsTiered() || p.Store.ViewName() == link.TieredView:
 			c.addTiered(p, state.Options)
-		} else {
+		default:
 			c.addPartition(p)
 		}
 		shown(c, p, view.LogPanel)
@@ -116,6 +121,14 @@ func (c *content) addTimeline(title string, t *view.Timeline, s *view.Segments) 
 	default:
 		c.addPicture("Segments", view.Stack(s.Chart, s.Axis))
 	}
+}
+
+// overruled returns the disk of a service that deletes segments before the simulation of the partition does, or nil.
+func (c *content) overruled(p *ui.Page) *view.Overruled {
+	if !view.InstanceOf(c.request.Options).Service.Cleans {
+		return nil
+	}
+	return needed(c, p, view.AnswerPanel, p.Store.Request(link.Baseline)).Overruled
 }
 
 func (c *content) addPartition(p *ui.Page) {

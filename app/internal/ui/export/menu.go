@@ -120,9 +120,9 @@ func (m *Menu) items(p *ui.Page) []any {
 			entry("report", "Download Markdown", "", actReport, "", lacksReport),
 			entry("print", "Print…", "", actPrint, "", lacksReport)),
 		ui.When(pictures != nil, group("charts", "Charts", pictures)),
-		group("data", "Data",
+		ui.When(!c.lacksData, group("data", "Data",
 			ui.When(c.scan == nil && c.dataNote != "", item("csv", "Download CSV", c.dataNote, actData, view.ExportCSV)),
-			item("json", "Download JSON", "", actData, view.ExportJSON)),
+			item("json", "Download JSON", "", actData, view.ExportJSON))),
 	}
 }
 
