@@ -99,12 +99,13 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 	}
 	hasSize, log := len(own.Only(sizeKeys...)) > 0, now.Log()
 	judgesDisks := b.showsAllTopics() || after.IsSet("disk")
-	if hasSize && judgesDisks && len(changes.Without("retention.ms")) == 0 && !log.RemoteStorage {
+	isIdle := before.HasThroughput() && was.MeanBytes(units.Day) == 0 // so only today's data can be drawn
+	if hasSize && (judgesDisks || isIdle) && len(changes.Without("retention.ms")) == 0 && !log.RemoteStorage {
 		// A link can hold this change exactly, so the disks start with today's data.
 		return link.Override(link.Pairs{{Key: cluster.MeasuredRetention, Value: before.Get("retention.ms")}}, own)
 	}
 	restated := own.Without(keyset.Measurement...)
-	if !log.Delete || log.RetentionMs < 0 && log.RetentionBytes < 0 { // today's data stays
+	if isIdle || !log.Delete || log.RetentionMs < 0 && log.RetentionBytes < 0 { // today's data stays
 		restated = append(restated, own.Only(sizeKeys...)...)
 	}
 	if before.HasThroughput() && !after.HasThroughput() {

@@ -25,12 +25,16 @@ func (s Scenario) SteadyHorizon() (needed units.Millis, ok bool) {
 func (s Scenario) EmptiedAfter() units.Millis {
 	retention, _ := s.log.LocalRetention()
 	hasRecords := s.work.backlog.calls > 0 || s.work.history.bytes > 0 || s.site().Stored != nil && s.largestStored().Bytes > 0
-	isIdle := s.work.finalByteRate().Zero() && s.lastChange() <= s.work.backlog.end
-	if !hasRecords || !isIdle || !s.log.Delete || retention < 0 {
+	if !hasRecords || !s.isIdle() || !s.log.Delete || retention < 0 {
 		return units.Never
 	}
 	wait := intmath.Add(s.broker.InitialTaskDelay, intmath.Add(s.broker.RetentionCheckInterval, s.log.FileDeleteDelayMs))
 	return intmath.Add(intmath.Add(s.work.backlog.end, wait), intmath.Add(retention, s.MostAhead()))
+}
+
+// isIdle reports whether nothing is written or changed after the data at the start.
+func (s *Scenario) isIdle() bool {
+	return s.work.finalByteRate().Zero() && s.lastChange() <= s.work.backlog.end
 }
 
 // scenario resolves the settings. Without a given horizon, it uses the first of the automatic horizons that stays within

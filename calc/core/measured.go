@@ -55,8 +55,11 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 		kept := stored.Kept(s.log)
 		h = history{kept.Bytes, kept.Age}
 		if site.Start != nil {
-			// The figures of a comparison leave out the transition. Only the disks show it; see [Scenario.fromStored].
-			startsEmpty = func(history) bool { return s.settlingTime(s.localRetentionCycle) <= s.horizon }
+			// The figures of a comparison leave out the transition. Only the disks show it; see [Scenario.fromStored]. But an idle log
+			// has nothing else than today's data.
+			retention, _ := s.log.LocalRetention()
+			keepsData := s.isIdle() && (stored.WasIdle() || retention < 0)
+			startsEmpty = func(history) bool { return !keepsData && s.settlingTime(s.localRetentionCycle) <= s.horizon }
 		}
 	}
 	if h.bytes == 0 || startsEmpty(h) {

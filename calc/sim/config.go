@@ -38,6 +38,9 @@ type LogConfig struct {
 	RemoteCopyDisable   bool   // remote.log.copy.disable
 	CopyLagMs           Millis // remote.copy.lag.ms; -1: as local.retention.ms
 	CopyLagBytes        Bytes  // remote.copy.lag.bytes; -1: as local.retention.bytes
+
+	// KeepsActive is no config of Kafka. A service with its own cleanup never deletes the active segment.
+	KeepsActive bool
 }
 
 // asTotalRetention is the value of local.retention.ms and local.retention.bytes that stands for retention.ms and

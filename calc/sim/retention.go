@@ -22,7 +22,7 @@ func (l *log) deletable(rule expired) (n int, breached bool) {
 		if l.highWatermark < upper || !rule(s, next) {
 			return n, breached // a segment that stays protects all later ones, however old they are
 		}
-		if next == nil && s.empty() {
+		if next == nil && (s.empty() || l.config.KeepsActive) {
 			return n, breached // an empty active segment is never deleted
 		}
 		if l.config.RemoteStorage && next == nil && l.version >= V3_7 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
@@ -100,7 +101,12 @@ func (j *job) variants() (key string, variants []card.Variant) {
 	ctx, today, tried := j.scenarios()
 	before, after := j.topicOf(ctx, today), j.topicOf(ctx, tried)
 	if key = changes[0].Key; len(changes) > 1 || before.Get(key) == after.Get(key) {
-		return "", []card.Variant{variant("Today", nil), variant("Try", changes)}
+		key, variants = "", []card.Variant{variant("Today", nil), variant("Try", changes)}
+	} else {
+		variants = []card.Variant{variant(cmp.Or(before.Get(key), "Not set"), nil), variant(cmp.Or(after.Get(key), "Not set"), changes)}
 	}
-	return key, []card.Variant{variant(cmp.Or(before.Get(key), "Not set"), nil), variant(cmp.Or(after.Get(key), "Not set"), changes)}
+	if compared, invalid := j.ask(ctx, today, answer.Compare{With: tried}); invalid == nil && compared.Effect().LosesData {
+		variants[1].Source.Loss = "The change deletes records."
+	}
+	return key, variants
 }

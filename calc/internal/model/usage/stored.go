@@ -57,6 +57,9 @@ func (s Stored) Kept(log sim.LogConfig) Stored {
 	if !log.Delete || log.Compact || s.Bytes == 0 {
 		return s
 	}
+	if s.WasIdle() {
+		return s.keptOfIdle(log)
+	}
 	segment := s.Segment
 	rollTime := units.Millis(intmath.MulDiv(int64(s.Age), int64(segment), int64(s.Bytes)))
 	if log.RetentionMs >= 0 && s.Age-rollTime > log.RetentionMs {
@@ -67,4 +70,29 @@ func (s Stored) Kept(log sim.LogConfig) Stored {
 		s = Stored{Bytes: kept, Age: units.Millis(intmath.MulDiv(int64(s.Age), int64(kept), int64(s.Bytes))), Segment: segment}
 	}
 	return s
+}
+
+// WasIdle reports whether the log receives no records today.
+func (s Stored) WasIdle() bool {
+	if s.Past == nil {
+		return false
+	}
+	daily, _ := s.Past.traffic.Pattern()
+	return daily == 0
+}
+
+// keptOfIdle is [Stored.Kept] for a log whose segments no write changes, so that it needs no average.
+func (s Stored) keptOfIdle(log sim.LogConfig) Stored {
+	var excess units.Bytes
+	if log.RetentionMs >= 0 {
+		excess = s.Bytes - s.since(log.RetentionMs).Bytes
+	}
+	if log.RetentionBytes >= 0 {
+		excess = max(excess, s.Bytes-log.RetentionBytes)
+	}
+	if s.Segment == 0 || excess < s.Segment {
+		return s
+	}
+	kept := s.Bytes - excess/s.Segment*s.Segment
+	return Stored{Bytes: kept, Age: units.Millis(intmath.MulDiv(int64(s.Age), int64(kept), int64(s.Bytes))), Segment: s.Segment}
 }

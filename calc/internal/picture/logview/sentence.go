@@ -67,6 +67,9 @@ func (r *Row) localSentence() string {
 		}
 	case Writing:
 		cause = "*it is still being written*"
+		if r.config.KeepsActive && r.log.source.Daily == 0 {
+			cause = "*it is not full*, and the service deletes only full segments"
+		}
 	case WithinTime, WithinSize, InFuture:
 		if w.Oldest.State == Future && w.Reason == InFuture {
 			return fmt.Sprintf("The oldest segment has *a timestamp %s in the future*. Until that expires, it *holds back all later segments*.", r.in(w.Oldest.newest))

@@ -206,7 +206,9 @@ func (t *Topic) emptiedBy() (explain.Emptied, bool) {
 	if t.size() == nil || t.scenario().EmptiedAfter() == units.Never || !expires || ages.Idle {
 		return explain.Emptied{}, false
 	}
-	return explain.Emptied{Size: t.measuredSize(), Within: intmath.Add(ages.Retention, t.delay()), IsTiered: ages.Local}, true
+	fact := explain.Emptied{Size: t.measuredSize(), Within: intmath.Add(ages.Retention, t.delay()), IsTiered: ages.Local}
+	fact.KeepsActive, fact.IsOneSegment = t.Log.KeepsActive, slices.Max(t.size().Sizes) <= t.Log.SegmentBytes
+	return fact, true
 }
 
 // emptied answers for such a topic. Its peak is only the measured size.

@@ -108,6 +108,9 @@ func (t *Topic) causesOfAge() (all []explain.Hypothesis) {
 		}
 		all = append(all, explain.Hypothesis{Suspect: explain.QuietOnce})
 	}
+	if t.Log.TieredCopy() {
+		all = slices.Insert(all, 0, explain.Hypothesis{Suspect: explain.RemoteDeletionLags})
+	}
 	return append(all, suspects(explain.OverrideOrCompaction, explain.FutureRecord, explain.OldTimestamp)...)
 }
 

@@ -183,6 +183,8 @@ type OldRecord struct {
 	Written   bool // its throughput is known, so the partition is not idle
 	Busy      bool // a pause in the writes can empty the partition, because Retention is short or the throughput is zero
 	IfQuieter bool // Age is slightly above Most, so a segment must have filled more slowly than at the specified throughput
+
+	Quiet measured.PerDay // the throughput of a partition below which Age is normal; 0 if the input has a throughput or a size
 }
 
 // Phrase returns words such as "6-day-old records are normal: these settings keep records for up to 8 d".
@@ -193,10 +195,14 @@ func (o OldRecord) Phrase(w brief.Words) brief.Phrase {
 	if o.IfQuieter {
 		return w.Say("%s at a slightly lower throughput; at this one, records stay for up to %s", brief.NormalAge(o.Age), about(o.Most))
 	}
-	if o.Most == 0 {
-		return w.Join(": ", brief.NormalAge(o.Age), o.Delay)
+	normal := w.Say("%s", brief.NormalAge(o.Age))
+	if o.Quiet > 0 {
+		normal = w.Say("%s below %s per partition", normal, rate(o.Quiet))
 	}
-	return w.Say("%s: these settings keep records for up to %s", brief.NormalAge(o.Age), about(o.Most))
+	if o.Most == 0 {
+		return w.Join(": ", normal, o.Delay)
+	}
+	return w.Say("%s: these settings keep records for up to %s", normal, about(o.Most))
 }
 
 // sum returns the retention time and the delay, which add up to the age.

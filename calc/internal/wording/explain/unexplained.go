@@ -34,6 +34,7 @@ const (
 	OpenTransaction
 	UploadsBehind
 	IncludesRemote
+	RemoteDeletionLags
 	Lowered // Setting, after the measurement
 
 	// These explain records that are gone early.
@@ -82,6 +83,8 @@ func (h Hypothesis) Phrase(w brief.Words) brief.Phrase {
 		return w.Say("uploads fall behind")
 	case IncludesRemote:
 		return w.Say("the size includes remote storage")
+	case RemoteDeletionLags:
+		return w.Say("deletions in remote storage fall behind")
 	case Lowered:
 		return w.Say("%s was higher earlier", h.Setting.Key)
 	}
@@ -133,6 +136,9 @@ func (h Hypothesis) item(w brief.Words, topic string) brief.Item {
 		return item(scan, w.Say("uploads fall behind, and Kafka deletes only uploaded segments"))
 	case IncludesRemote:
 		return item("kafka-log-dirs.sh"+server+" --describe", w.Say("the size includes remote storage"))
+	case RemoteDeletionLags:
+		command := "kafka-get-offsets.sh" + server + " --time earliest-local --topic " + topic //text:no
+		return item(command, w.Say("the old records are only in remote storage, whose deletions fall behind (RemoteDeleteLagBytes). Their offsets are then below the first local one"))
 	case Lowered:
 		command := "partsize compare … --with " + h.Setting.Key + "=" + h.Setting.Value //text:no
 		return item(command, w.Say("the segments were written before %s was lowered, and stay until retention deletes them. To see the result, move the setting after --with", h.Setting.Key))
