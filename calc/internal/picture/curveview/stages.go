@@ -60,7 +60,7 @@ func (o *outlook) markStages() {
 			}
 			text := fmt.Sprintf("With the cut: %s", level)
 			if s.Size == o.Stages[0].Size && s.Size != o.Stages[len(o.Stages)-1].Size {
-				o.mark(m, fmt.Sprintf("%s of today's disks", text), fmt.Sprintf("%s\nof today's disks", text), text, level)
+				o.mark(m, fmt.Sprintf("%s of today's disks", text), fmt.Sprintf("Cut: %s of today's disks", level), text, level)
 			} else {
 				o.mark(m, text, text, level)
 			}
