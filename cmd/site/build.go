@@ -55,9 +55,9 @@ var offlinePage []byte
 // It writes to a directory beside it and renames that at the end, so that
 // o.out never holds half a site.
 func build(o options) (version string, err error) {
-	program, err := os.ReadFile(o.wasm)
+	program, err := readProgram(o.wasm)
 	if err != nil {
-		return "", fmt.Errorf("-wasm: %w; make site builds it", err)
+		return "", fmt.Errorf("-wasm: %w", err)
 	}
 	worker, err := os.ReadFile(filepath.Join(o.web, workerTemplate))
 	if err != nil {
@@ -102,9 +102,9 @@ func build(o options) (version string, err error) {
 	}
 	files[collectscript.Name] = []byte(collectscript.Text)
 	if o.reader != "" {
-		reader, err := os.ReadFile(o.reader)
+		reader, err := readProgram(o.reader)
 		if err != nil {
-			return "", fmt.Errorf("-reader: %w; make site builds it", err)
+			return "", fmt.Errorf("-reader: %w", err)
 		}
 		files[readerWasm] = reader
 	}
