@@ -132,6 +132,7 @@ func (r *resolvedPlan) divideIntoSteps(e *Exported, cuts []exportedCut, restore 
 		return nothingToRestore() // for example, only the brokers' default changes, which is not exported
 	}
 	var w brief.Words
+	script.WaitsForSpace = restore.WaitsForSpace && restore.Outcome != brief.RestoreNever
 	if script.IsLater = restore.CutAt > 0; event != nil {
 		cut, restored := event.LevelsOfSteps(w)
 		script.CutLevels, script.RestoreLevels = cut.String(), restored.String()

@@ -89,6 +89,28 @@ func TestGuardsARetentionThatNeverFitsReturnsOnlyByForce(t *testing.T) {
 	})
 }
 
+func TestGuardsARestoreWaitsUntilSomebodyHasSeenTheAddedSpace(t *testing.T) {
+	forEachShell(t, func(t *testing.T, newCluster func(...string) *standInKafka) {
+		cut, restored := map[string]int64{"orders@retention.ms": 5 * dayMs}, map[string]int64{"orders@retention.ms": 7 * dayMs}
+		for _, change := range []string{"disk=5TB restore=3d", "brokers=6 restore=2027-01-04", "disk=5TB restore=auto"} {
+			c := newCluster("orders")
+			c.export(dashboardOfAWeek + " disk.used=93% --topic orders --with retention=5d " + change)
+			assert.Regexp(t, `restore .*with --force`, c.script)
+			c.expect(0, "cut", true, cut)
+			for _, day := range []int{1, 4, 400} {
+				assert.Regexp(t, "added disk space is in use.*--force", c.expect(day, "restore", false, cut), change)
+			}
+			c.expect(4, "restore --force", true, restored)
+			assert.Contains(t, c.expect(4, "restore", true, restored), "Nothing to do")
+		}
+
+		c := newCluster("orders")
+		c.export(dashboardOfAWeek + " --topic orders --with retention=5d restore=3d")
+		c.expect(0, "cut", true, cut)
+		c.expect(4, "restore", true, restored)
+	})
+}
+
 // twoTopicsOfAWeek describes orders and clicks, which keep a week.
 const twoTopicsOfAWeek = "partitions=6 replicas=3 retention=7d orders:throughput=1MB/s clicks:throughput=1MB/s "
 

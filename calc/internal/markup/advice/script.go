@@ -23,6 +23,9 @@ type Script struct {
 	// IsLater reports that the cut waits for its day, so the rest of the change is a step of its own.
 	IsLater bool
 	Days    CutDays
+	// WaitsForSpace reports that the restore counts on disk space that is added after the cut. None of Kafka's tools prints the size of a disk,
+	// so that step needs [Force] on any day.
+	WaitsForSpace bool
 	// CutLevels and RestoreLevels are the fullest disk at those steps, in words. Each may be "".
 	CutLevels, RestoreLevels string
 	Cautions                 string   // lines of comment that precede the tables
@@ -222,7 +225,10 @@ func (s Script) guards(step string) (lines []string) {
 		return Command("not_before", day, harm)
 	}
 	if step == StepRestore {
-		return []string{notBefore(s.Days.Restore, "The old retention can fill the disks.")}
+		lines = append(lines, notBefore(s.Days.Restore, "The old retention can fill the disks."))
+	}
+	if step == StepRestore && s.WaitsForSpace {
+		lines = append(lines, Command("needs_force", "First check that the added disk space is in use."))
 	}
 	if step == StepCut && s.IsLater {
 		lines = append(lines, notBefore(s.Days.Cut, "An earlier cut deletes records sooner than needed."))

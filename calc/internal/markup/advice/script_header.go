@@ -77,6 +77,8 @@ func (s Script) when(step string) string {
 	switch d := s.Days; {
 	case step == StepMoved:
 		return "after the reassignment"
+	case step == StepRestore && d.Restore != "" && s.WaitsForSpace:
+		return fmt.Sprintf("from %s, with %s once the space is in use", d.Restore, Force)
 	case step == StepRestore && d.Restore != "":
 		return fmt.Sprintf("from %s", d.Restore)
 	case step == StepRestore && d.Lowest != "":

@@ -168,10 +168,11 @@ expect() { [ "$2" = "$3" ] || [ "$3" = any ] || leave_alone "its $1 is ${2:-unkn
 leave_alone() { echo "$topic is left alone, because $1" >&2; status=1; return 1; }
 stop() { echo "$1" >&2; exit 1; }
 
-# These three set wrong_day to the reason for which a step needs --force today.
+# These four set wrong_day to the reason for which a step needs --force today.
 not_before() { [ "$(date +%Y%m%d)" -ge "$(echo "$1" | tr -d -)" ] || wrong_day="The first day for this step is $1. $2"; }
 not_after() { [ "$(date +%Y%m%d)" -le "$(echo "$1" | tr -d -)" ] || wrong_day="The last day for this step was $1. $2"; }
 no_day() { wrong_day="This step has no day. $1"; }
+needs_force() { wrong_day="${wrong_day:+$wrong_day }$1"; }
 
 main() (
   status=0 wrong_day='' option=''
