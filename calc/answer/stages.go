@@ -13,6 +13,8 @@ type Stage struct {
 	Date string       `json:"date,omitempty"` // as YYYY-MM-DD, if the input has a date
 	Used units.Bytes  `json:"used_bytes"`     // with disk.growth; 0 if unknown
 	Size units.Bytes  `json:"size_bytes"`     // 0 if unknown
+	// Likely is 0 unless the Used of a peak is an upper bound. It is then the level in a closer simulation.
+	Likely units.Bytes `json:"likely_bytes,omitempty"`
 	// NeverFits reports a restore that is no plan, because the old retention does not fit on any day.
 	NeverFits bool `json:"never_fits,omitempty"`
 }
@@ -29,7 +31,7 @@ func stagesOf(e *brief.Event) (all []Stage) {
 		return nil
 	}
 	for _, s := range e.Stages {
-		all = append(all, Stage{stageIDs[s.Kind], s.At, s.Date, s.Used, s.Size, s.NeverFits})
+		all = append(all, Stage{stageIDs[s.Kind], s.At, s.Date, s.Used, s.Size, s.Likely, s.NeverFits})
 	}
 	return all
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -11,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/units"
 	"github.com/partsize/partsize/cmd/internal/testsize"
 )
@@ -99,27 +102,53 @@ func (e eventOfTopics) ends() int {
 	return e.restore + slices.MaxFunc(e.topics, func(a, b topicOfEvent) int { return a.kept - b.kept }).kept
 }
 
-// highest returns the most that the topics have from some minute on, if each may have its own maximum within some minutes.
-func (e eventOfTopics) highest(from, within int, atMost bool) (highest float64) {
-	step := max(e.unit/120, 1)
-	for now := from - within/step*step; now <= e.ends(); now += step {
+// highest returns the most that the topics have together from some minute on.
+func (e eventOfTopics) highest(from int, atMost bool) (highest float64) {
+	for now := from; now <= e.ends(); now++ {
+		highest = max(highest, e.sum(now, atMost))
+	}
+	return highest
+}
+
+// bound returns the highest sum of the topics' own maximums within one interval of a forecast.
+func (e eventOfTopics) bound(span units.Millis) (highest float64) {
+	minuteOf := func(interval units.Millis) int { return int(interval*span/units.Minute) - e.starts }
+	for i := units.Millis(e.starts) * units.Minute / span; minuteOf(i) <= e.ends(); i++ {
 		var all float64
 		for _, t := range e.topics {
 			var own float64
-			for at := now; at <= now+within; at += step {
-				if e.ofTopic(t, at, atMost) > own && (at >= from || within > 0) {
-					own = e.ofTopic(t, at, atMost)
-				}
-				if at > e.ends() {
-					break
-				}
+			for now := minuteOf(i); now <= minuteOf(i+1); now++ {
+				own = max(own, e.ofTopic(t, now, true))
 			}
 			all += own
 		}
 		highest = max(highest, all)
-		now += within / 16 / step * step
 	}
 	return highest
+}
+
+type forecastOfEvent struct {
+	Span  units.Millis `json:"span_ms"`
+	Brief answer.Brief
+}
+
+// checkPeak returns the level of the closest simulation. A higher one must be called an upper bound, and be no more than the verdict needs.
+func (e eventOfTopics) checkPeak(t *testing.T, line string, forecast forecastOfEvent, s answer.Stage) float64 {
+	const deleted = 10 // the minutes after which a cut has freed its space
+	now, peak, about := int(s.At/units.Minute)-e.starts, float64(cmp.Or(s.Likely, s.Used)), fmt.Sprintf("%s: %+v", line, s)
+	least, today := e.highest(min(deleted, e.lasts), false), e.sum(-1, true)
+	assert.GreaterOrEqual(t, max(peak, today)*1.01, least, about)
+	assert.GreaterOrEqual(t, max(e.sum(now, true), e.sum(now+6, true), today)*1.05, least, "at another time: %s", about)
+
+	if s.Likely > 0 {
+		assert.Greater(t, len(e.topics), 1, about)
+		assert.Greater(t, float64(s.Used), 1.01*peak, about)
+		assert.LessOrEqual(t, float64(s.Used), 1.01*e.bound(forecast.Span), about)
+	}
+	if verdict := float64(forecast.Brief.Transition.Highest); verdict > 1.05*today {
+		assert.InEpsilon(t, verdict, float64(s.Used), 0.005, "the verdict has another peak: %s", about)
+	}
+	return peak
 }
 
 // interval returns the most that the verdict cannot tell apart.
@@ -132,7 +161,10 @@ func TestEachStageIsASumByTheMinute(t *testing.T) {
 		e := drawEventOfTopics(r, n)
 		line := e.line(fmt.Sprintf("%dmin", e.restore))
 		stages := map[string]float64{}
-		for _, s := range briefOfLine(t, line).Stages {
+		_, out, _ := runWords(t, line+" --json")
+		var forecast forecastOfEvent
+		require.NoError(t, json.Unmarshal([]byte(out), &forecast))
+		for _, s := range forecast.Brief.Stages {
 			now, used, about := int(s.At/units.Minute)-e.starts, float64(s.Used), fmt.Sprintf("%s: %+v", line, s)
 			stages[s.ID] = used
 			least, most := e.sum(now, false), e.sum(now, true)
@@ -142,12 +174,11 @@ func TestEachStageIsASumByTheMinute(t *testing.T) {
 			case "cut":
 				least, most = e.sum(e.restore, false), e.sum(e.restore, true)
 				assert.InEpsilon(t, e.disk, float64(s.Size), 0.001, "the added space comes later: %s", about)
-			case "peak": // it has the level of the verdict
-				most = max(e.highest(0, 0, true), e.highest(0, e.interval()*min(len(e.topics)-1, 1), true))
-				assert.GreaterOrEqual(t, max(used, e.sum(-1, true))*1.01, e.highest(min(10, e.lasts), 0, false), about)
-				assert.GreaterOrEqual(t, max(e.sum(now, true), e.sum(now+6, true), e.sum(-1, true))*1.05, e.highest(min(10, e.lasts), 0, false), "at another time: %s", about)
+			case "peak":
+				used, most = e.checkPeak(t, line, forecast, s), e.highest(0, true)
+				stages[s.ID] = used
 			case "second_peak":
-				most = e.highest(e.restore, 0, true)
+				most = e.highest(e.restore, true)
 			}
 			if e.added == "brokers=6" && s.At > 0 { // the partitions divide unevenly
 				least /= 2
@@ -155,10 +186,29 @@ func TestEachStageIsASumByTheMinute(t *testing.T) {
 			assert.True(t, 0.99*least <= used && used <= 1.01*most, "%s is not from %.0f to %.0f", about, least, most)
 		}
 		require.Contains(t, stages, "restore", line)
-		if second := e.highest(e.restore, 0, false); e.lasts > 0 && second > 1.1*max(e.sum(e.restore, true), e.sum(-1, true)) && stages["peak"] > 1.01*e.highest(e.restore, e.interval(), true) {
+		if second := e.highest(e.restore, false); e.lasts > 0 && second > 1.1*max(e.sum(e.restore, true), e.sum(-1, true)) && stages["peak"] > 1.01*e.highest(e.restore, true) {
 			assert.GreaterOrEqual(t, stages["second_peak"], 0.99*second, line)
 		}
 	}
+}
+
+// When the records of the load start to expire, a disk has 2.16 TB of a and 1.51 TB of b, which is 73 %. b refills while a shrinks.
+func TestAPeakThatIsAnUpperBoundSaysSo(t *testing.T) {
+	t.Parallel()
+	const sale = "compare brokers=3 replicas=3 partitions=6 disk=5TB a:throughput=20MB/s a:retention=12h b:throughput=30MB/s b:retention=1d " +
+		"--with a:throughput=4x a:for=6h b:retention=8h in=1095d restore="
+	assert.Regexp(t, `may take the fullest disk to 9\d %.*Peak \S+ 9\d % upper bound.*A closer simulation peaks at 7[34] %`, wordsOfScreen(t, sale+"6h"))
+	assert.Regexp(t, `\| Peak \|[^|]*\|[^|]*\| up to 9\d % \|.*This change\*\* \| \*\*up to 9\d %.*and up to 9\d % at the peak`, wordsOfScreen(t, sale+"6h --format md"))
+	assert.NotRegexp(t, `up to|upper bound`, wordsOfScreen(t, sale+"4d"), "b stays cut while a shrinks")
+}
+
+func TestThePeakOfTheStagesIsThatOfTheHeadline(t *testing.T) {
+	t.Parallel()
+	report := wordsOfScreen(t, "compare brokers=6 disk=4TB disk.used=45% retention=7d replicas=3 orders:throughput=2MB/s orders:retention=7d --format md "+
+		"--with throughput=3x for=4d in=320d retention=3d restore=auto")
+	level := regexp.MustCompile(`\d+ % at best`).FindString(report)
+	require.NotEmpty(t, level, report)
+	assert.Regexp(t, `\| Peak \|[^|]*\|[^|]*\| `+level+` \|.*This change\*\* \| \*\*`+level, report)
 }
 
 func TestAutoFitsWheneverSomeRestoreDoes(t *testing.T) {

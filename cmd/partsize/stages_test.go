@@ -143,7 +143,13 @@ func TestEveryOutputHasTheStagesOfASumByTheHour(t *testing.T) {
 				date = time.Date(2027, 1, 1+int(last[0].At/units.Day), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 			}
 			if !isMerged || !s.NeverFits {
-				assert.Contains(t, strings.Join(strings.Fields(report), " "), fmt.Sprintf("| %s | %s |", date, share), about)
+				cell := share
+				if (s.ID == "peak" || s.ID == "cut") && strings.Contains(screen, share+" at best") {
+					cell += " at best"
+				} else if s.ID == "cut" { // the headline may be about the restore
+					cell += "( at best)?"
+				}
+				assert.Regexp(t, fmt.Sprintf(`\| %s \| %s \|`, date, cell), strings.Join(strings.Fields(report), " "), about)
 			}
 			if !isMerged || s.ID != "restore" {
 				assert.Regexp(t, `[·▒▶] `+share, screen, about)

@@ -54,8 +54,8 @@ func TestTonightsCutComesBeforeTheLargerDisks(t *testing.T) {
 
 		v.click("Disks of 2.34")
 		report, script := v.report("2000-01-02"), v.commands()
-		assert.Regexp(t, `\| With the cut \| \| 2000-01-02 \| 80 % \| on today's disks.*\| Restore \| after 3 days \| 2000-01-05 \|.*\| No cut: disks of 2.34 TB`, report)
-		assert.Regexp(t, `(?s)from 93 % to 80 %.*step_cut.* 604800000 518400000 .*step_restore.*not_before 2000-01-05`, script.Text)
+		assert.Regexp(t, `\| With the cut \| \| 2000-01-02 \| 80 % at best \| on today's disks.*\| Restore \| after 3 days \| 2000-01-05 \|.*\| No cut: disks of 2.34 TB`, report)
+		assert.Regexp(t, `(?s)from 93 % to 80 %.*step_cut.* 604800000 518400000 .*step_restore.*not_before 2000-01-05.*needs_force`, script.Text)
 		assert.NotRegexp(t, "disks first|comes late", report+script.Text+strings.Join(script.Warnings, " "))
 
 		assert.Regexp(t, `step_restore\(\) \{\s+no_day`, v.fill("retention.restore=auto").commands().Text)

@@ -28,6 +28,9 @@ type Stage struct {
 	At         units.Millis
 	Used, Size units.Bytes // Size is 0 if it is unknown; with autoscaling, it is the size at that time
 	Date       string      // "" unless the user has typed a date
+	// Likely is 0 unless the Used of a peak is an upper bound, because it adds up topics that peak at different times of one interval.
+	// It is then the level that the fullest disk has in a closer simulation.
+	Likely units.Bytes
 	// NeverFits reports a restore that is no plan, because the old retention does not fit on any day.
 	NeverFits bool
 }

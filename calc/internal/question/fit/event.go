@@ -161,6 +161,9 @@ func (c *Cluster) addEvent(d *brief.Draft) {
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil && d.Transition != nil && c.Disks.growth != nil {
 		d.Transition.GrownPeak, d.Transition.GrownPeakAt = peak.Used, peak.At
 	}
+	if peak := e.Stages.Of(usage.StagePeak); peak != nil && peak.Likely > 0 && c.Disks.limit().Status(peak.Used, peak.Size) != brief.OK {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.PeakIsBound{Peak: *peak, Interval: c.result.Span}})
+	}
 	if until := e.UntilSpace; until.Size > 0 && c.Disks.limit().Status(until.Bytes, until.Size) != brief.OK {
 		d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Says: e.BeforeSpace(d.Words())})
 	}

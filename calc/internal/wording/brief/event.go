@@ -191,6 +191,8 @@ func (e *Event) note(w Words, s usage.Stage) Phrase {
 		return w.Say("if it stays, above %s after %s", e.Limit, format.RoundedDown(e.BelowUntil))
 	case s.Kind == usage.StageCut && e.UntilSpace.Size > 0:
 		return w.Say("of today's disks")
+	case s.Likely > 0:
+		return w.Join(", ", w.Say("upper bound"), Text(cmp.Or(s.Date, e.When(w, s).String())))
 	}
 	if s.Date != "" && s.Kind == usage.StageRestore && e.hasDayOfRestore() {
 		return w.Say("from %s", s.Date)
@@ -245,14 +247,44 @@ func (e *Event) Apart(w Words) Part {
 	return w.Say("with the old retention back, %s", fact)
 }
 
-// Fact returns what the cut buys, or how high the load gets. isAtBest reports that the level counts on all data following the cut.
-func (e *Event) Fact(w Words, isAtBest bool) Part {
-	today, s := e.Stages[0], *cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut))
-	share, before := format.Share(s.Used, s.Size), format.Share(today.Used, today.Size)
-	level := w.Say("%s", share)
-	if isAtBest || e.IsAtBest {
-		level = w.Say("%s at best", share)
+// deciding returns the stage that the verdict is about: the peak of the load, or else the cut.
+func (e *Event) deciding() usage.Stage {
+	return *cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut))
+}
+
+// qualified adds to the level of that stage in which direction it may be wrong. isAtBest reports that it counts on all data following the cut.
+func (e *Event) qualified(w Words, level string, isAtBest bool) Phrase {
+	switch {
+	case isAtBest || e.IsAtBest:
+		return w.Say("%s at best", level)
+	case e.deciding().Likely > 0:
+		return w.Say("up to %s", level)
 	}
+	return w.Say("%s", level)
+}
+
+// isEventAtBest reports whether the level of an event that leads is only reached if all data follows its cut.
+func (b *Brief) isEventAtBest() bool {
+	return b.Event().Leads && b.belowLimit() != nil && !b.LevelIsEstimate
+}
+
+// PeakIsBound says why the peak of a load is above the level that a closer simulation has.
+type PeakIsBound struct {
+	Peak     usage.Stage
+	Interval units.Millis
+}
+
+// Phrase returns the sentences.
+func (p PeakIsBound) Phrase(w Words) Phrase {
+	return w.Say("the peak is an upper bound, because the forecast adds up each topic's maximum within %s. A closer simulation peaks at %s",
+		format.SpellOut(format.About(p.Interval)), format.Share(p.Peak.Likely, p.Peak.Size))
+}
+
+// Fact returns what the cut buys, or how high the load gets. isAtBest is as in [Event.qualified].
+func (e *Event) Fact(w Words, isAtBest bool) Part {
+	today, s := e.Stages[0], e.deciding()
+	share, before := format.Share(s.Used, s.Size), format.Share(today.Used, today.Size)
+	level := e.qualified(w, share, isAtBest)
 	switch isAbove := e.Limit.Status(s.Used, s.Size) != OK; {
 	case e.Full != nil:
 		return FillsUp{Disk: w.Say("a disk"), FullAt: *e.Full}
@@ -262,6 +294,8 @@ func (e *Event) Fact(w Words, isAtBest bool) Part {
 		return w.Say("the cut lowers today's fullest disk from %s to %s", before, level)
 	case s.Kind == usage.StageCut:
 		return w.Say("with the cut, the fullest disk is at %s", level)
+	case isAbove && s.Likely > 0:
+		return w.Say("the load may take the fullest disk to %s, above the %s limit", share, e.Limit)
 	case isAbove:
 		return w.Say("the load takes the fullest disk to %s, above the %s limit", level, e.Limit)
 	default:
@@ -288,11 +322,9 @@ func (e *Event) LevelsOfSteps(w Words) (cut, restore Phrase) {
 		return cut, restore
 	}
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil {
-		cut = w.Say("%s, and %s at the peak", share(before), share(peak))
+		cut = w.Say("%s, and %s at the peak", share(before), e.qualified(w, share(peak), false))
 	} else if lowered := e.Stages.Of(usage.StageCut); lowered != nil {
-		if cut = w.Say("from %s to %s", share(before), share(lowered)); e.IsAtBest {
-			cut = w.Say("%s at best", cut)
-		}
+		cut = w.Say("from %s to %s", share(before), e.qualified(w, share(lowered), false))
 	}
 	switch at, after := e.Stages.Of(usage.StageRestore), e.Stages.Of(usage.StageAfter); {
 	case at != nil && e.refillOf(*at) != nil && e.UntilSpace.Size > 0:
@@ -354,10 +386,10 @@ func (h *headline) sayAsEvent(b *Brief) bool {
 		return false
 	}
 	h.isEvent = true
-	f.Verdict, f.Then, f.Fact = nil, nil, e.Fact(h.Words, h.belowLimit != nil && !b.LevelIsEstimate)
+	f.Verdict, f.Then, f.Fact = nil, nil, e.Fact(h.Words, b.isEventAtBest())
 	f.Also = slices.DeleteFunc(slices.Clone(f.Also), is[MoreFillUp])
 	if peak := e.Stages.Of(usage.StagePeak); peak != nil && isFit && verdict.Status == OK && h.belowLimit == nil && !e.Anyway.IsInTime() {
-		f.Fact = h.Say("the load fits at %s", format.Share(peak.Used, peak.Size))
+		f.Fact = h.Say("the load fits at %s", e.qualified(h.Words, format.Share(peak.Used, peak.Size), false))
 	}
 	if below := h.belowLimit; below != nil && hasLevel {
 		below.Until, below.followsLevel = cmp.Or(verdict.Until, fact.(Usage).Grown), e.LoadEnds > 0
@@ -381,7 +413,7 @@ func (h *headline) sayAsEvent(b *Brief) bool {
 // Helps reports whether a change gains room or time, even if a disk still fills up.
 func (b *Brief) Helps() bool {
 	if e := b.Event(); e != nil && e.Stages.Of(usage.StageRestore) != nil {
-		level := cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut))
+		level := e.deciding()
 		return e.Full == nil && e.Limit.Status(level.Used, level.Size) != Fails
 	}
 	full := b.LeadingDates().Full

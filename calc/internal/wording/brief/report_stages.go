@@ -33,9 +33,18 @@ func (r *report) stages() {
 			t.Add(label, when, date, r.level(Amount{Bytes: after.Used, Size: after.Size}), note.String())
 			break
 		}
-		t.Add(label, when, date, r.level(Amount{Bytes: s.Used, Size: s.Size}), r.atStage(e, s))
+		t.Add(label, when, date, r.levelOfStage(e, s), r.atStage(e, s))
 	}
 	r.m.Table(withoutEmptyColumns(t))
+}
+
+// levelOfStage has the same qualifier as the headline.
+func (r *report) levelOfStage(e *Event, s usage.Stage) string {
+	level := r.level(Amount{Bytes: s.Used, Size: s.Size})
+	if s != e.deciding() || level == "" {
+		return level
+	}
+	return e.qualified(r.brief.Words(), level, r.brief.isEventAtBest()).String()
 }
 
 // atStage says what changes at a stage, and which records that deletes.
