@@ -44,11 +44,12 @@ func Of(a *answer.Answer, plan *answer.Plan, c answer.PlanCase) chart.Outlook {
 	o.limit = cmp.Or(o.Limit, usage.OnDiskOf(o.size(), []units.Bytes{a.UsageLimit(size)}, size)[0])
 	o.Outlook = chart.Outlook{
 		Usage: o.Changed, Start: o.onAxis(o.Today.Used)[0], Span: o.Course.Span, End: o.end(), LoadAt: o.Course.LoadAt, Size: o.size(),
-		StartName: cmp.Or(plan.Start, "Today"), IsChange: !o.ChangesNothing, IsUndated: o.Undated, Read: o.read,
+		StartName: cmp.Or(plan.Start, "Today"), IsChange: !o.ChangesNothing, IsUndated: o.Undated || o.HasNoDay, Read: o.read,
 	}
 	if o.Stages != nil {
 		o.from, o.End = o.aroundEvent()
 		o.Usage = atEnds(o.Usage) // a late event has only a few intervals
+		o.drawUntilSpace()
 	}
 	if o.IsChange {
 		o.Without = o.onAxis(o.Unchanged...)

@@ -229,6 +229,8 @@ func (o *outlook) read(at units.Millis, used, without units.Bytes) (level, other
 		return "", ""
 	} else if at == 0 {
 		used, size, without = o.Today.Used, cmp.Or(o.Enlarged.Today, o.Today.Size), -1
+	} else if cut := o.cutOnTodaysDisks(at); cut != nil {
+		used, size = usage.OnDiskOf(cut.Size, []units.Bytes{used}, size)[0], cut.Size
 	}
 	if level = format.OnDisk(o.units, used, size); size > 0 {
 		level = shareOf(used, size, at > 0 && o.Enlarged.Changed > 0) + ", " + level

@@ -1,11 +1,14 @@
 package curveview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -39,6 +42,35 @@ func atEnds(series []units.Bytes) []units.Bytes {
 	return ends
 }
 
+// cutOnTodaysDisks returns the stage of a cut if the disks of today still hold the records at some time. Otherwise it returns nil.
+func (o *outlook) cutOnTodaysDisks(at units.Millis) *usage.Stage {
+	if restore := o.Stages.Of(usage.StageRestore); o.UntilSpace == 0 || restore != nil && at >= restore.At && at > o.Course.Span {
+		return nil
+	}
+	return o.Stages.Of(usage.StageCut)
+}
+
+// drawUntilSpace makes the curve a share of today's disks until the space is added.
+func (o *outlook) drawUntilSpace() {
+	intervals := 0
+	for intervals < len(o.Usage) && o.cutOnTodaysDisks(o.Course.Span*units.Millis(intervals+1)) != nil {
+		intervals++
+	}
+	for i := range intervals {
+		cut := o.Stages.Of(usage.StageCut)
+		grown := intmath.MulDiv(int64(max(o.UntilSpace-cut.Used, 0)), int64(i), int64(intervals))
+		o.Usage[i] = o.heightOf(cut.Used+units.Bytes(grown), cut.Size)
+	}
+}
+
+// heightOf returns the height of a stage's level on a disk of some size.
+func (o *outlook) heightOf(level, ofDisk units.Bytes) units.Bytes {
+	if o.isEnlarged() {
+		return level
+	}
+	return usage.OnDiskOf(o.size(), []units.Bytes{level}, ofDisk)[0]
+}
+
 func (o *outlook) isDuringEvent(at units.Millis) bool {
 	return o.Stages != nil && o.Stages.Starts() <= at && at <= o.Stages.Ends()
 }
@@ -47,19 +79,19 @@ func (o *outlook) isDuringEvent(at units.Millis) bool {
 func (o *outlook) markStages() {
 	for _, s := range o.Stages[1:] {
 		level := o.shortLevelText(s.Used, s.Size)
-		m := chart.Mark{Kind: chart.After, At: s.At, Level: s.Used, Rank: chart.Usual}
+		m := chart.Mark{Kind: chart.After, At: s.At, Level: o.heightOf(s.Used, s.Size), Rank: chart.Usual}
 		switch s.Kind {
 		case usage.StageStart:
 			when := brief.Later{At: s.At, Date: s.Date}.Phrase(brief.Words{})
 			m.Rank = chart.Essential
-			o.mark(m, fmt.Sprintf("Load starts %s, at %s", when, level), fmt.Sprintf("Load starts\n%s", when), fmt.Sprintf("Start\n%s", when))
+			o.mark(m, fmt.Sprintf("Load starts %s, at %s", when, level), fmt.Sprintf("Load starts\n%s", when), fmt.Sprintf("Start\n%s", cmp.Or(s.Date, when.String())))
 		case usage.StageCut:
 			m.Kind, m.Rank, m.At = chart.Peak, chart.Essential, s.At+o.End/10 // apart from today's dot
 			if restore := o.Stages.Of(usage.StageRestore); restore != nil {
 				m.At = min(m.At, (s.At+restore.At)/2)
 			}
 			text := fmt.Sprintf("With the cut: %s", level)
-			if s.Size == o.Stages[0].Size && s.Size != o.Stages[len(o.Stages)-1].Size {
+			if o.UntilSpace > 0 {
 				o.mark(m, fmt.Sprintf("%s of today's disks", text), fmt.Sprintf("Cut: %s of today's disks", level), text, level)
 			} else {
 				o.mark(m, text, text, level)
@@ -67,56 +99,76 @@ func (o *outlook) markStages() {
 		case usage.StagePeak:
 			m.Kind, m.Rank = chart.Peak, chart.Essential
 			text := fmt.Sprintf("Load peaks at %s", o.levelText(s.Used, s.Size))
+			if s.Likely > 0 {
+				level = fmt.Sprintf("up to %s", level)
+				text = fmt.Sprintf("Load peaks at %s", level)
+			}
 			if s.Used > s.Size && s.Size > 0 {
 				text = fmt.Sprintf("The load needs %s", level)
 			}
-			if s.Date == "" {
-				o.mark(m, text, text, level)
-			} else {
-				o.mark(m, text, s.Date+"\n"+text, s.Date+"\n"+level, level)
-			}
+			o.markPeakOn(s.Date, m, text, level)
 		case usage.StageSecondPeak:
 			m.Kind, m.Rank = chart.Peak, chart.Major
-			if text := fmt.Sprintf("Second peak %s", level); s.Date == "" {
-				o.mark(m, text, text, level)
-			} else {
-				o.mark(m, text, s.Date+"\n"+text, s.Date+"\n"+level, level)
-			}
+			o.markPeakOn(s.Date, m, fmt.Sprintf("Second peak %s", level), level)
 		case usage.StageRestore:
 			m.Rank = chart.Major
-			if o.WaitsForSpace {
-				o.mark(m, "Restore once the space is added", "Restore once the\nspace is added", "Restore")
+			if o.HasNoDay {
+				o.mark(m, "Restore once the space is added", "Restore once the\nspace is added", "Add space,\nrestore")
 			} else if s.NeverFits {
 				o.markLater(m, s, fmt.Sprintf("If restored %s", o.sinceStart(s.At)), "if restored")
+			} else if o.UntilSpace > 0 {
+				o.markLater(m, s, fmt.Sprintf("Restore on the new disks %s", o.sinceStart(s.At)), "new disks, restore", "restore")
 			} else {
 				o.markLater(m, s, fmt.Sprintf("Restore %s", o.sinceStart(s.At)), "restore")
 			}
 		case usage.StageAfter:
 			then := fmt.Sprintf("back to %s", level)
-			if o.Undated || o.WaitsForSpace {
+			if o.UntilSpace > 0 { // the new disks have never had that level
+				then = fmt.Sprintf("refilled to %s", level)
+			}
+			if o.Undated || o.HasNoDay {
 				o.mark(m, fmt.Sprintf("Afterwards %s", level), fmt.Sprintf("Afterwards\n%s", level))
 			} else {
-				o.markLater(m, s, fmt.Sprintf("Afterwards %s, %s", level, o.sinceStart(s.At)), then)
+				o.markLater(m, s, fmt.Sprintf("Afterwards %s, %s", level, o.sinceStart(s.At)), then, level)
 			}
 		}
 	}
 }
 
-// markLater marks a stage with its date, or with the time since the start.
-func (o *outlook) markLater(m chart.Mark, s usage.Stage, said, what string) {
-	forms := dated(format.Date(s.At-o.Stages.Starts()), what)
-	if s.Date != "" {
-		forms = append([]string{s.Date + "\n" + what}, forms...)
+// markPeakOn marks a peak, whose lane has room for one line. date may be "".
+func (o *outlook) markPeakOn(date string, m chart.Mark, text, level string) {
+	if date == "" {
+		o.mark(m, text, text, level)
+		return
 	}
-	o.mark(m, said, forms...)
+	o.mark(m, text, fmt.Sprintf("%s on %s", text, date), date+": "+level, withoutYear(date)+": "+level)
 }
 
-// onDay returns the forms of a mark. If the input has a date, the first has the mark's own above what happens.
+// markLater marks a stage with its date, or else with the time since the start. what has the longest words first.
+func (o *outlook) markLater(m chart.Mark, s usage.Stage, said string, what ...string) {
+	if s.Date == "" {
+		o.mark(m, said, dated(format.Date(s.At-o.Stages.Starts()), what...)...)
+	} else {
+		o.mark(m, said, onDate(s.Date, what[0], what[len(what)-1])...)
+	}
+}
+
+// onDay returns the forms of a mark. If the input has a date, each has the mark's own above what happens.
 func (o *outlook) onDay(at units.Millis, what string, others ...string) []string {
 	if o.DayAfter == nil {
 		return others
 	}
-	return append([]string{o.DayAfter(at) + "\n" + what}, others...)
+	return onDate(o.DayAfter(at), what, what)
+}
+
+func onDate(date, long, short string) []string {
+	return []string{date + "\n" + long, date + "\n" + short, withoutYear(date) + "\n" + short}
+}
+
+// withoutYear shortens a date for a narrow chart, on which the start of the load keeps its year.
+func withoutYear(date string) string {
+	_, monthAndDay, _ := strings.Cut(date, "-")
+	return monthAndDay
 }
 
 func (o *outlook) sinceStart(at units.Millis) string {

@@ -201,11 +201,13 @@ func (c *Cluster) drawEvent(course *usage.Course) {
 	if e == nil || c.isInstance() && !c.judgesInstance() {
 		return
 	}
-	course.Stages, course.WaitsForSpace = e.Stages, e.Restore != nil && e.Restore.HasNoDay()
+	course.Stages, course.UntilSpace, course.HasNoDay = e.Stages, e.UntilSpace.Bytes, e.Restore != nil && e.Restore.HasNoDay()
 	if days := c.Disks.Scenario.Input.Calendar(); days.HasDate && !e.IsUndated {
 		course.DayAfter = days.DayAfter
 	}
 	if level := cmp.Or(e.Stages.Of(usage.StagePeak), e.Stages.Of(usage.StageCut)); course.Rises {
-		course.After, course.AfterAt = level.Used, level.At
+		if course.After, course.AfterAt = level.Used, level.At; course.UntilSpace > 0 {
+			course.After = usage.OnDiskOf(course.Size, []units.Bytes{level.Used}, level.Size)[0]
+		}
 	}
 }
