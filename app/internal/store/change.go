@@ -238,6 +238,8 @@ func (c *columns) set(field, text string) {
 		c.rename(row, text)
 	case view.IsTodayField(field):
 		c.setToday(row, key, text)
+	case c.IsLoadSize(row, key):
+		c.setLoadSize(row, text)
 	case text == "" || view.IsGoal(key):
 		c.write(row, key, text, false)
 	default:

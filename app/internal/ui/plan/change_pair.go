@@ -61,7 +61,7 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 		p.Try.Note = ui.If(e.Try != "" && e.Try != p.Try.Placeholder, "not used")
 	}
 	// No change alters what today's data is.
-	isFact := view.IsObserved(key) || slices.Contains(view.SizeKeys, key) || key == store.OldestRecord
+	isFact := (view.IsObserved(key) || slices.Contains(view.SizeKeys, key) || key == store.OldestRecord) && !v.change.IsLoadSize(row, key)
 	holder := v.change.Completion(row, key)
 	p.Today.IsOutput = !v.change.IsTyped() && holder == ""
 	p.Try.IsOutput = holder == key && key != "disk" || isFact && !e.IsChanged()

@@ -196,6 +196,9 @@ func (v *View) topicPair(row int, key string) pair {
 	if key == "retention.ms" && isMeasured && v.change.Today(view.ClusterRow).Get(key) == "" {
 		fallback = cmp.Or(v.plan.Cluster.Get(view.MeasuredRetention), unknown)
 	}
+	if v.change.IsLoadSize(row, key) {
+		return v.loadSizePair(row)
+	}
 	p := v.pair(row, key, labels[key], fallback)
 	switch key {
 	case policy:
@@ -211,6 +214,16 @@ func (v *View) topicPair(row int, key string) pair {
 		}
 	}
 	return p
+}
+
+// loadSizePair returns the size of an added topic. Under Today, it would be that of a topic that exists.
+func (v *View) loadSizePair(row int) pair {
+	if v.change.IsTyped() && v.change.Entry(row, store.TopicSize).Try == "" {
+		p := v.pair(row, store.TopicSize, labels[store.TopicSize], "")
+		p.Hint = "with all replicas; under Try, a one-time load"
+		return p
+	}
+	return v.pair(row, store.TopicSize, "One-time load", "")
 }
 
 // ratePair returns the throughput of a topic. Where that is not typed as a rate, it shows the one that is simulated.
@@ -246,7 +259,7 @@ func (v *View) detailPairs(row int, all bool) (pairs []pair) {
 	if v.applied(topic, tiering) == "true" {
 		used = append(used, localRetention)
 	}
-	if v.change.IsTyped() && !view.HasThroughput(topic.Settings) { // operators often know a topic's size instead
+	if v.change.IsTyped() && !view.HasThroughput(topic.Settings) || v.change.IsLoadSize(row, store.TopicSize) { // operators often know a topic's size instead
 		used = append(used, store.TopicSize)
 	}
 	usual := []string{store.TopicSize, "retention.bytes", policy, keyCount, tiering, localRetention, peak, peakHours, "record.value", "compression.ratio"}

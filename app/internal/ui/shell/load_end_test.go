@@ -95,6 +95,26 @@ func TestALostBrokerHasTheGrowthUntilALaterSale(t *testing.T) {
 	assert.Regexp(t, `Broker lost\s*15[45].%`, v.text("case-broker"))
 }
 
+func TestANewTopicIsLoadedOnceByItsSize(t *testing.T) {
+	t.Parallel()
+	v := sixBrokers(t).fill("today:disk.used=50 today:retention.ms=7d today:replication.factor=3").click("Add a topic")
+	v.fill("topics.0.topic.name=archive topics.0.partitions=12 topics.0.retention.ms=forever topics.0.topic.size=4800")
+	assert.Empty(t, v.errors())
+	assert.Regexp(t, "^7[01] %", v.usage(), "each disk gets 800 GB")
+	assert.Regexp(t, `\| Peak \| after 1 hour \|[^|]*\| 7[01] % \|`, v.report("2027-01-01"))
+	assertKept(t, v)
+
+	v.fill("topics.0.throughput.for=2d throughput.in=10d")
+	assert.Empty(t, v.errors())
+	assert.Regexp(t, `\| Peak \| 2 days after the start \|[^|]*\| 7[01] % \|`, v.report("2027-01-01"))
+	assert.Contains(t, v.report("2027-01-01"), "loaded once")
+	assert.Regexp(t, "^7[01] %", v.usage())
+
+	v.fill("throughput.in= topics.0.retention.ms=30d topics.0.throughput.for=")
+	assert.Empty(t, v.errors())
+	assert.NotContains(t, v.report("2027-01-01"), "loaded o", "as in a stored plan, a size without a duration is one that the topic keeps")
+}
+
 // chartSummary returns the text alternative of the curve.
 func (v *visitor) chartSummary() string {
 	for _, c := range v.find(func(c control) bool { return strings.HasPrefix(c.attribute("aria-label"), "Usage of the fullest disk") }) {

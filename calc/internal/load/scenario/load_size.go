@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -46,13 +48,45 @@ func (in *Input) sizesAsLoads(today *Scenario, changes []core.Pair) []core.Pair 
 		if k < 0 || !slices.Contains(added.Input.added, name) || slices.Contains(today.Input.added, name) {
 			continue
 		}
-		time, _ := ReadDuration(lasts) // an invalid one is reported as that of the load
-		perSecond := intmath.MulDivUp(int64(size)/int64(max(topics[k].Replication, 1)), int64(units.Second), int64(max(time, units.Minute)))
-		load[i].Value = fmt.Sprintf("%dB/s", max(perSecond, 1)) //text:no
+		load[i].Value = throughputOfLoad(int64(size), topics[k].Replication, lasts)
 		in.loadSizes = append(slices.Clip(in.loadSizes), core.Pair{Key: name, Value: p.Value})
 		return in.sizesAsLoads(today, load)
 	}
 	return changes
+}
+
+// rowsAsLoads is [Input.sizesAsLoads] for the new topics of a plan. Only a size with one of the durations is a load: without one, it is the
+// size that a topic keeps.
+func (in *Input) rowsAsLoads(d planfile.Document, durations []core.Pair) planfile.Document {
+	resolved, added := d.Resolved(), planfile.NewRows(d)
+	d.Topics = slices.Clone(d.Topics)
+	for i, row := range d.Topics {
+		name, typed := row.Label(), row.Settings.Get(conf.TopicSize.String())
+		lasts := core.Pair{Key: names.WithTopic(name, cluster.ForKey)}
+		if lasts.Value = valueOf(durations, lasts.Key); typed == "" || lasts.Value == "" || !planfile.HasToday(d) || !slices.Contains(added, name) ||
+			slices.Contains(planfile.TriedLoads(d), name) {
+			continue
+		}
+		replicas := countOf(cmp.Or(resolved.Topics[i].Settings.Get(conf.ReplicationFactor.String()), d.Cluster.Get("default.replication.factor")))
+		if replicas < 1 {
+			problem := invalid(core.Pair{Key: names.WithTopic(name, conf.TopicSize.String()), Value: typed}, "counts all replicas", "add the replication factor of the topic")
+			in.unreadable = append(slices.Clip(in.unreadable), problem)
+		}
+		size, isValid := core.ParseAmount(conf.TopicSize, typed)
+		if isValid { // otherwise it stays, and is reported
+			row.Settings = row.Settings.Without(conf.TopicSize.String())
+		}
+		d.Topics[i].Settings = row.Settings.With(conf.TopicProduce.String(), throughputOfLoad(int64(size), replicas, lasts))
+		in.loadSizes = append(slices.Clip(in.loadSizes), core.Pair{Key: name, Value: typed})
+	}
+	return d
+}
+
+// throughputOfLoad returns the throughput that writes a size with all replicas within a value of [cluster.ForKey].
+func throughputOfLoad(size int64, replicas int, lasts core.Pair) string {
+	time, _ := ReadDuration(lasts) // an invalid one is reported as that of the load
+	perSecond := intmath.MulDivUp(size/int64(max(replicas, 1)), int64(units.Second), int64(max(time, units.Minute)))
+	return fmt.Sprintf("%dB/s", max(perSecond, 1)) //text:no
 }
 
 // SizeOfLoad returns the size that a new topic is loaded with, as it was typed, or "" if it has a throughput instead.
