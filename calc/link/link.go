@@ -108,7 +108,7 @@ func decode(fragment string) (pairs Pairs, from int, problems []string) {
 				complain("This link has version %d, but this page reads version %d. Reload to update the page.", n, version)
 			}
 		default:
-			pairs = append(pairs, core.Pair{Key: key, Value: value})
+			pairs = append(pairs, core.Pair{Key: key, Value: Unpack(key, value)})
 		}
 	}
 	return pairs, from, problems
@@ -213,7 +213,7 @@ func Encode(pairs Pairs) string {
 	var b strings.Builder
 	b.WriteString("v=" + strconv.Itoa(version))
 	for _, p := range pairs {
-		b.WriteString("&" + escape(p.Key) + "=" + escape(p.Value))
+		b.WriteString("&" + escape(p.Key) + "=" + escape(Pack(p.Key, p.Value)))
 	}
 	return b.String()
 }

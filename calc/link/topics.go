@@ -295,7 +295,9 @@ func parseCluster(l *TopicList, value string) (topics []Topic) {
 	for _, row := range parseRows(value) {
 		t := Topic{}
 		for i, column := range l.AllColumns()[:min(len(row), len(l.Columns)+2)] {
-			t[column] = row[i]
+			if t[column] = row[i]; column == OverridesColumn {
+				t[column] = withSeries(row[i], Unpack)
+			}
 		}
 		topics = append(topics, t)
 	}
@@ -306,7 +308,11 @@ func formatCluster(l *TopicList, topics []Topic) string {
 	rows := make([][]string, len(topics))
 	for i, t := range topics {
 		for _, column := range l.AllColumns() {
-			rows[i] = append(rows[i], t[column])
+			text := t[column]
+			if column == OverridesColumn {
+				text = withSeries(text, Pack)
+			}
+			rows[i] = append(rows[i], text)
 		}
 	}
 	return formatRows(rows)
