@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/tabular"
 	"github.com/partsize/partsize/calc/units"
@@ -33,7 +34,7 @@ type Series struct {
 	// leaves it out, because its scope was decided when it was saved.
 	TopicMetric string `json:"-"`
 	// Topic is the topic that the column names, or "". OfPartition reports that the file names a single partition.
-	Topic       string `json:"-"`
+	Topic       string `json:",omitempty"`
 	OfPartition bool   `json:"-"`
 }
 
@@ -366,12 +367,10 @@ func (s *seriesReader) finish() (*Series, error) {
 	if series.Absolute {
 		series.Epoch = min(s.first, s.last.time) - l.clock.shift
 	}
-	pieces, ok := s.reducer.finish(uint64(l.precision)*uint64(l.period), s.backwards)
-	if !ok {
-		return nil, seriesError(0, errors.New("the total exceeds 2^63; check the unit"))
+	series.Notices = s.notices()
+	if err := s.reducer.fill(series, intmath.Mul(l.precision, int64(l.period)), s.backwards); err != nil {
+		return nil, err
 	}
-	series.Pieces = pieces
-	series.Notices = s.notices(series)
 	return series, nil
 }
 

@@ -176,6 +176,29 @@ func TestSeriesReductionKeepsTotals(t *testing.T) {
 	}
 }
 
+// Whatever is merged, the highest rate is that of the rows.
+func TestSeriesReductionKeepsThePeak(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 4))
+	for range 40 {
+		var text strings.Builder
+		text.WriteString("time,bytes/s\n")
+		rise, highest, limit := random.IntN(3)*500, 0, 3+random.IntN(50)
+		for i := range 100 + random.IntN(1000) {
+			rate := random.IntN(1000) + i*rise
+			highest = max(highest, rate)
+			fmt.Fprintf(&text, "%d,%d\n", 1_700_000_000+60*i, rate)
+		}
+		s, err := ReadSeries(strings.NewReader(text.String()), SeriesOptions{MaxPieces: limit})
+		require.NoError(t, err)
+		require.LessOrEqual(t, len(s.Pieces), limit)
+		peak := int64(0)
+		for _, p := range s.Pieces {
+			peak = max(peak, p.Amount*1000/int64(p.Length))
+		}
+		require.Equal(t, int64(highest), peak)
+	}
+}
+
 // A burst stays a burst when a long calm is around it.
 func TestSeriesReductionKeepsBursts(t *testing.T) {
 	var text strings.Builder

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -66,18 +65,18 @@ func (s *seriesReader) rowNotices(from kind) []Notice {
 	return out
 }
 
-func (s *seriesReader) notices(series *Series) []Notice {
-	out := slices.Concat(s.layout.notices, s.layout.clock.notices(s.usual), s.rowNotices(0))
-	if s.reducer.width > 0 {
-		perSecond := intmath.MulDiv(s.reducer.peak, int64(units.Second), intmath.Mul(int64(s.layout.precision), int64(s.layout.period)))
-		peak := fmt.Sprintf("%s/s", units.Bytes(perSecond).Decimal())
-		if series.Unit == RecordsPerSecond {
-			peak = fmt.Sprintf("%s records/s", textfmt.Number(perSecond))
-		}
-		out = append(out, Notice{Effect: Harmless, Text: fmt.Sprintf("%s rows were merged into %s periods of up to %s; totals are preserved, but shorter bursts are averaged, such as the file's peak of %s",
-			textfmt.Number(s.rows), textfmt.Number(len(series.Pieces)), s.reducer.width, peak)})
+func (s *seriesReader) notices() []Notice {
+	return slices.Concat(s.layout.notices, s.layout.clock.notices(s.usual), s.rowNotices(0))
+}
+
+// mergeNotice says that the rows of a series were merged into periods of up to some width.
+func mergeNotice(series *Series, width units.Millis, peakPerSecond int64) Notice {
+	peak := fmt.Sprintf("%s/s", units.Bytes(peakPerSecond).Decimal())
+	if series.Unit == RecordsPerSecond {
+		peak = fmt.Sprintf("%s records/s", textfmt.Number(peakPerSecond))
 	}
-	return out
+	return Notice{Effect: Harmless, Text: fmt.Sprintf("%s rows were merged into %s periods of up to %s; the totals and the peak of %s are preserved, but other short bursts are averaged",
+		textfmt.Number(series.Rows), textfmt.Number(len(series.Pieces)), width, peak)}
 }
 
 // firstProblem describes the first row that was skipped, as the end of an error message.

@@ -1,19 +1,25 @@
 package kafkaconf
 
 import (
+	"errors"
 	"math"
 	"math/bits"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// reducer merges neighbouring rows until no more than limit pieces are left, keeping every total.
+// reducer merges neighbouring rows until no more than limit pieces are left, keeping every total. The row with the highest rate
+// stays a piece of its own.
 type reducer struct {
 	limit  int
 	width  units.Millis // pieces are merged while they are no longer than this together; 0: only equal rates are merged
 	pieces []rawPiece
-	peak   int64 // the highest rate that was added
+
+	rows    int64 // that were added
+	peak    int64 // their highest rate
+	peakRow int64 // the first that has it
 }
 
 // rawPiece is a piece whose amount is the sum of rate times length, as a 128-bit number.
@@ -21,6 +27,7 @@ type rawPiece struct {
 	length units.Millis
 	rate   int64 // of the whole piece, or -1 if the rate varies or is not a whole number
 	hi, lo uint64
+	row    int64 // its first, counted from 0
 }
 
 func (p *rawPiece) join(q rawPiece) {
@@ -35,18 +42,21 @@ func (p *rawPiece) join(q rawPiece) {
 
 // add appends a piece of the given length whose amount is value times weight. For a rate, the weight is the length.
 func (r *reducer) add(length units.Millis, value int64, weight units.Millis) {
-	next := rawPiece{length: length, rate: -1}
+	next := rawPiece{length: length, rate: -1, row: r.rows}
+	r.rows++
 	next.hi, next.lo = bits.Mul64(uint64(value), uint64(weight))
 	if next.hi < uint64(length) {
 		rate, rest := bits.Div64(next.hi, next.lo, uint64(length))
 		if rest == 0 && rate <= math.MaxInt64 {
 			next.rate = int64(rate)
 		}
-		r.peak = max(r.peak, int64(min(rate, math.MaxInt64)))
+		if whole := int64(min(rate, math.MaxInt64)); whole > r.peak {
+			r.peak, r.peakRow = whole, next.row
+		}
 	}
 	if n := len(r.pieces); n > 0 {
 		last := &r.pieces[n-1]
-		if last.rate == next.rate && next.rate >= 0 || last.length+length <= r.width {
+		if last.rate == next.rate && next.rate >= 0 || r.mayMerge(*last, next) {
 			last.join(next)
 			return
 		}
@@ -56,10 +66,16 @@ func (r *reducer) add(length units.Millis, value int64, weight units.Millis) {
 	}
 }
 
+// mayMerge reports whether two neighbours may be averaged.
+func (r *reducer) mayMerge(p, q rawPiece) bool {
+	return p.length+q.length <= r.width && p.row != r.peakRow && q.row != r.peakRow
+}
+
 // shrink merges pieces until at most n are left. Short pieces are merged first, so that a burst is not averaged with a
 // long quiet period.
 func (r *reducer) shrink(n int) {
-	for len(r.pieces) > n {
+	const fewest = 3 // the peak, and a piece on each side
+	for len(r.pieces) > max(n, fewest) {
 		if r.width == 0 {
 			r.width = math.MaxInt64
 			for i := 1; i < len(r.pieces); i++ {
@@ -71,7 +87,7 @@ func (r *reducer) shrink(n int) {
 		kept := r.pieces[:1]
 		for _, p := range r.pieces[1:] {
 			last := &kept[len(kept)-1]
-			if last.length+p.length <= r.width {
+			if r.mayMerge(*last, p) {
 				last.join(p)
 			} else {
 				kept = append(kept, p)
@@ -79,6 +95,18 @@ func (r *reducer) shrink(n int) {
 		}
 		r.pieces = kept
 	}
+}
+
+// fill gives a series its pieces, and a notice if rows were merged. divisor is as in [reducer.finish].
+func (r *reducer) fill(series *Series, divisor int64, backwards bool) error {
+	var ok bool
+	if series.Pieces, ok = r.finish(uint64(divisor), backwards); !ok {
+		return seriesError(0, errors.New("the total exceeds 2^63; check the unit"))
+	}
+	if r.width > 0 {
+		series.Notices = append(series.Notices, mergeNotice(series, r.width, intmath.MulDiv(r.peak, int64(units.Second), divisor)))
+	}
+	return nil
 }
 
 // finish divides the amounts by divisor. The remainder of each piece is carried to the next.
