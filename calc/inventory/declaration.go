@@ -17,6 +17,10 @@ type Declaration struct {
 	Cluster    string `json:"cluster,omitempty"`
 
 	Sharing Sharing `json:"sharing,omitempty"`
+	// Module is the address of the Terraform module that has the resource, such as module.audit. Call is where the root module calls
+	// it, which a plan or a state does not show.
+	Module string `json:"module,omitempty"`
+	Call   Place  `json:"call,omitzero"`
 }
 
 // Sharing is the reason why the configs in a Terraform resource can reach several topics. It is "" if they cannot.

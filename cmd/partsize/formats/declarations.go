@@ -44,7 +44,18 @@ func (f *file) declareInTerraform(topic, kind, label string, sharing inventory.S
 	if d.APIVersion == "" || sharing != "" {
 		d.Kind, d.Name, d.Sharing = kind, label, sharing
 	}
+	d.Module, d.Call = f.calledModule()
 	f.declare(topic, d)
+}
+
+// calledModule returns the address of the module that is being read, and its call. They are empty for the root module.
+func (f *file) calledModule() (address string, call inventory.Place) {
+	address = f.planModule
+	if f.module != nil && f.module.depth > 0 {
+		_, address, _ = strings.Cut(f.module.address, "\x00")
+		call = f.module.call
+	}
+	return strings.TrimSuffix(address, "."), call
 }
 
 // sharingOf returns why the configs of a resource block can reach several topics.
