@@ -41,6 +41,7 @@ type storedDocument struct {
 	Brokers        map[int32][]Setting          `json:"brokers,omitempty"`
 	OnlyController bool                         `json:"only_controller,omitempty"`
 	Racks          *Count                       `json:"racks,omitempty"`
+	MostRacks      int64                        `json:"most_racks,omitempty"`
 	Unknown        []Unknown                    `json:"unknown,omitempty"`
 	Service        string                       `json:"service,omitempty"`
 	ServiceOptions []Setting                    `json:"service_options,omitempty"`
@@ -55,6 +56,7 @@ type storedDocument struct {
 	Supporting     bool                         `json:"supporting,omitempty"`
 	Config         json.RawMessage              `json:"config,omitempty"`
 	Workloads      map[string]map[string]string `json:"workloads,omitempty"`
+	Objects        []Object                     `json:"objects,omitempty"`
 }
 
 func (c content) extract() []byte {
@@ -64,6 +66,17 @@ func (c content) extract() []byte {
 	}
 	data, _ := json.Marshal(stored) // plain data
 	return slices.Concat([]byte(extract.Settings), data, []byte("\n"))
+}
+
+func isExtract(s Source) bool { return extract.Settings.Is(s.Data) }
+
+// afterExtract returns the lines that package observe has added to an extract. Any other file has none.
+func afterExtract(s Source) []byte {
+	if !isExtract(s) {
+		return nil
+	}
+	_, lines, _ := bytes.Cut(s.Data[len(extract.Settings):], []byte("\n"))
+	return lines
 }
 
 func readExtract(data []byte) content {
@@ -92,8 +105,8 @@ func damaged(err error) *Document {
 func (d *Document) stored() storedDocument {
 	s := storedDocument{
 		Format: d.Format, TopicLines: d.TopicLines, TopicTypes: d.TopicTypes, Inherited: d.Inherited, PartialBroker: d.PartialBroker,
-		Declarations: d.Declarations, Strimzi: d.Strimzi,
-		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Brokers: d.brokers, Racks: d.Racks,
+		Declarations: d.Declarations, Strimzi: d.Strimzi, Objects: d.Objects,
+		Version: d.Version, VersionLine: d.VersionLine, Levels: d.Levels, Brokers: d.brokers, Racks: d.Racks, MostRacks: d.MostRacks,
 		Unknown: d.Unknown, Service: d.Service, ServiceOptions: d.ServiceOptions, Pools: d.Pools,
 		Sizes: d.Sizes, Loads: d.Loads, Rates: d.Rates, Series: d.Series,
 		Segments: d.Segments, Warnings: d.Warnings, Unresolved: d.Unresolved, Supporting: d.Supporting, OnlyController: d.onlyController,
@@ -108,8 +121,8 @@ func (d *Document) stored() storedDocument {
 func (s *storedDocument) document() *Document {
 	d := &Document{
 		Format: s.Format, TopicLines: s.TopicLines, TopicTypes: s.TopicTypes, Inherited: s.Inherited, PartialBroker: s.PartialBroker,
-		Declarations: s.Declarations, Strimzi: s.Strimzi,
-		Version: s.Version, VersionLine: s.VersionLine, Levels: s.Levels, brokers: s.Brokers, Racks: s.Racks,
+		Declarations: s.Declarations, Strimzi: s.Strimzi, Objects: s.Objects,
+		Version: s.Version, VersionLine: s.VersionLine, Levels: s.Levels, brokers: s.Brokers, Racks: s.Racks, MostRacks: s.MostRacks,
 		Unknown: s.Unknown, Service: s.Service, ServiceOptions: s.ServiceOptions, Pools: s.Pools,
 		Sizes: s.Sizes, Loads: s.Loads, Rates: s.Rates, Series: s.Series,
 		Segments: s.Segments, Warnings: s.Warnings, Unresolved: s.Unresolved, Supporting: s.Supporting,

@@ -61,7 +61,7 @@ func (m *merger) mergeMeasurements() {
 		if _, warned := warnings[pair]; !warned {
 			warnings[pair] = len(inv.Warnings)
 			m.warn(kafkaconf.Harmless, next.Place, "%s-%d on broker %d: the size %s overrides %s from %s; of a replica in both files, the last size is used",
-				textfmt.Clip(next.Topic, 80), next.Partition, *next.Broker, next.Bytes, old.Bytes, old.File)
+				textfmt.Clip(next.Topic, 80), next.Partition, *next.Broker, next.Bytes, old.Bytes, old.FileName())
 		}
 		n := &inv.Warnings[warnings[pair]]
 		*n = replacedMeasurement(*n, old.Place, intmath.Add(n.AtMost, max(old.Bytes-next.Bytes, 0)))
@@ -71,14 +71,14 @@ func (m *merger) mergeMeasurements() {
 	}, func(old, next LogDir) {
 		if old.Total != next.Total || old.Error != next.Error { // the reader has warned of an error
 			m.disagree(replacedMeasurement(Notice{Place: next.Place, Key: "disk"}, old.Place, 0),
-				"broker %d: the size or state of the log directory %s overrides that from %s", next.Broker, textfmt.Clip(next.Path, 80), old.File)
+				"broker %d: the size or state of the log directory %s overrides that from %s", next.Broker, textfmt.Clip(next.Path, 80), old.FileName())
 		}
 	})
 	inv.Loads = replaceRepeated(inv.Loads, func(l Load) (int32, string, bool) { return l.Broker, l.File, true }, func(old, next Load) {
 		if old.Used != next.Used || old.Capacity != next.Capacity {
 			freed := intmath.Add(max(old.Used-next.Used, 0), gain(old.Capacity, next.Capacity))
 			m.disagree(replacedMeasurement(Notice{Place: next.Place}, old.Place, freed),
-				"broker %d: the disk usage and capacity override those from %s", next.Broker, old.File)
+				"broker %d: the disk usage and capacity override those from %s", next.Broker, old.FileName())
 		}
 	})
 	inv.Rates = replaceRepeated(inv.Rates, func(r Rate) (string, string, bool) { return r.Topic, r.File, true }, func(old, next Rate) {
@@ -87,7 +87,7 @@ func (m *merger) mergeMeasurements() {
 			n.Effect = kafkaconf.Conflict
 		}
 		m.disagree(n, "topic %s: the throughput %s/s overrides %s/s from %s; files are not added up, so query the sum over all brokers",
-			textfmt.Clip(next.Topic, 80), units.Bytes(next.BytesPerSecond).Decimal(), units.Bytes(old.BytesPerSecond).Decimal(), old.File)
+			textfmt.Clip(next.Topic, 80), units.Bytes(next.BytesPerSecond).Decimal(), units.Bytes(old.BytesPerSecond).Decimal(), old.FileName())
 	})
 }
 

@@ -155,7 +155,7 @@ func (m *merger) compareNotOverridden() {
 		keepsMore := keyset.Keeping.Has(s.Key) && inherited.isSet && effect.CompareKept(s.Key, inherited.value, s.Value) > 0
 		if s.Origin == kafkaconf.OriginSet || s.Origin == kafkaconf.OriginUnclear && keepsMore {
 			m.disagree(s.notice, "topic %s: %s=%s from %s is used, although this output lacks it; keep only the current output",
-				textfmt.Clip(s.notice.Subject, 80), s.Key, textfmt.Clip(s.Value, 60), s.File)
+				textfmt.Clip(s.notice.Subject, 80), s.Key, textfmt.Clip(s.Value, 60), s.FileName())
 		}
 	}
 }

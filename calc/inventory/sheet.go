@@ -49,7 +49,7 @@ func (m *merger) dropOtherScopes(t, next *Topic) {
 	for _, s := range next.Settings {
 		if old, ok := t.Setting(otherScope[s.Key]); ok {
 			n := Notice{Place: s.Place, Key: s.Key, Subject: t.Name, Kind: kafkaconf.Override, Other: old.Place, Effect: kafkaconf.Conflict}
-			m.disagree(n, "topic %s: %s=%s overrides the value %s from %s", textfmt.Clip(t.Name, 80), s.Key, s.Value, old.Key+"="+old.Value, old.File)
+			m.disagree(n, "topic %s: %s=%s overrides the value %s from %s", textfmt.Clip(t.Name, 80), s.Key, s.Value, old.Key+"="+old.Value, old.FileName())
 			t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(s Setting) bool { return s.Key == old.Key })
 		}
 	}

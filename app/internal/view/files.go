@@ -37,6 +37,9 @@ func IsExtract(f File) bool {
 	return bytes.HasPrefix(f.Data, []byte("partsize-settings/")) || bytes.HasPrefix(f.Data, []byte("partsize-listing/"))
 }
 
+// IsInFolder reports whether a file was added with its folder. It then has its path as its name.
+func IsInFolder(f File) bool { return strings.Contains(f.Name, "/") }
+
 // SizeOf returns the bytes of some files.
 func SizeOf(files []File) (size int) {
 	for _, f := range files {

@@ -44,7 +44,7 @@ func (d *Dialog) ReadFiles(list app.Value) {
 		name, needed := cmp.Or(browser.Text(object.Get("webkitRelativePath")), object.Get("name").String()), object.Get("size").Int()
 		if isOfTool(name) {
 			continue
-		} else if isInFolder(view.File{Name: name}) {
+		} else if view.IsInFolder(view.File{Name: name}) {
 			needed = view.NeededBytes(name, needed)
 		}
 		names, parts, size = append(names, name), append(parts, object.Call("slice", 0, needed)), size+needed
@@ -69,8 +69,6 @@ func (d *Dialog) ReadFiles(list app.Value) {
 		d.Page.Dispatch(func() { d.Read(files) })
 	}()
 }
-
-func isInFolder(f view.File) bool { return strings.Contains(f.Name, "/") }
 
 // isOfTool reports whether a path leads through a subdirectory that is never read.
 func isOfTool(name string) bool {
