@@ -3,9 +3,11 @@ package store
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/conf/keyset"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // NewRow stands for a topic that [Store.UseSeries] adds.
@@ -45,7 +47,58 @@ func (s *Store) UseSeries(row int, series view.PastedSeries) {
 		if tried != "" {
 			s.setFields(plan, view.Pairs{{Key: view.RowField(row, PerTopic), Value: tried}})
 		}
+		endGrowth(plan, row)
 	})
+}
+
+// GrowthOf returns the growth of a topic's throughput on either side of the plan, or "" if it has none. That of [NewRow] is the one for all topics.
+func (s *Store) GrowthOf(row int) string {
+	growth := growthIn(s.Plan, row)
+	if growth != "" || s.Plan.Baseline == nil {
+		return growth
+	} else if row == NewRow {
+		return growthIn(s.Plan.Baseline, row)
+	} else if c := columnsOf(s.Plan); c.Exists(row) {
+		return growthIn(s.Plan.Baseline, c.Rows[row])
+	}
+	return ""
+}
+
+func growthIn(side *view.Document, row int) string {
+	growth := side.Cluster.Get(growthKey)
+	if row >= 0 {
+		growth = cmp.Or(side.Topics[row].Settings.Get(growthKey), side.Topics[row].Today.Get(growthKey), growth)
+	}
+	return unlessZero(growth)
+}
+
+func unlessZero(growth string) string {
+	if !strings.ContainsAny(growth, "123456789") {
+		return ""
+	}
+	return growth
+}
+
+// endGrowth lets a topic no longer grow, because a series cannot. The other topics keep their growth.
+func endGrowth(plan *view.Document, row int) {
+	c := columnsOf(plan)
+	end := func(side *view.Document, row int) {
+		topic := &side.Topics[row]
+		if topic.Settings = topic.Settings.Without(growthKey); c == nil && len(side.Topics) == 1 { // the field for all would have no effect
+			side.Cluster = side.Cluster.Without(growthKey)
+		} else if growthIn(side, row) != "" {
+			topic.Settings = topic.Settings.With(growthKey, "0%")
+		}
+	}
+	if end(plan, row); c != nil && c.IsTyped() && c.Exists(row) {
+		end(c.baseline(), c.Rows[row])
+	}
+}
+
+// PartitionGrowth returns the growth of the throughput that [Store.UsePartitionSeries] removes, or "".
+func (s *Store) PartitionGrowth() string {
+	state := s.BeforePaste()
+	return cmp.Or(unlessZero(view.Tried(state.Options).Get(growthKey)), unlessZero(state.Entered().Get(growthKey)))
 }
 
 // UsePartitionSeries makes a series the throughput on the Partition tab.
@@ -54,5 +107,7 @@ func (s *Store) UsePartitionSeries(series view.PastedSeries) {
 	for _, key := range keyset.ReplacedBySeries {
 		pairs = append(pairs, view.Pair{Key: key})
 	}
-	s.Replace(Applied(s.BeforePaste(), append(pairs, view.Pair{Key: view.SeriesKey, Value: series.Value()})))
+	state := s.BeforePaste()
+	state = state.With(link.Try, link.Encode(view.Tried(state.Options).Without(growthKey)))
+	s.Replace(Applied(state, append(pairs, view.Pair{Key: growthKey}, view.Pair{Key: view.SeriesKey, Value: series.Value()})))
 }

@@ -12,6 +12,7 @@ type SeriesLine struct {
 	*view.Series        // nil draws nothing
 	Title        string // says which one it is, if a topic may have two
 	Field        string // that its button clears; "" for no button
+	IsExempt     bool   // from the growth that the plan has for all topics
 }
 
 // Draw draws the series in one line.
@@ -22,6 +23,9 @@ func (l SeriesLine) Draw() any {
 	figures := view.Sprintf("%s on average and %s at the peak, over %s", view.Strong(l.Mean), l.Peak, l.Period)
 	if !l.IsWhole {
 		figures = view.Sprintf("%s per partition on average and %s at the peak, over %s", view.Strong(l.Mean), l.Peak, l.Period)
+	}
+	if l.IsExempt {
+		figures = append(figures, view.Plain(", without growth")...) //text:yes
 	}
 	remove := Button(".bare", view.Action{Label: "Remove", Act: ActInput, Key: l.Field}, "aria-label", "Remove the series")
 	return El("p.series", SeriesCurve(l.Series), El("span", If(l.Title != "", l.Title+": "), figures), When(l.Field != "", remove))

@@ -75,6 +75,16 @@ func (r *seriesReview) topics() []view.Row {
 	return r.into.Plan.Topics
 }
 
+// growth returns the growth of the throughput that the series would end, or "". page is the store of the page.
+func (r *seriesReview) growth(page *store.Store) string {
+	if r.into == nil {
+		return page.PartitionGrowth()
+	} else if row, err := strconv.Atoi(r.row); err == nil {
+		return r.into.GrowthOf(row)
+	}
+	return ""
+}
+
 func (r *seriesReview) topicChoices() (choices []view.Choice) {
 	if r.row == "" {
 		choices = []view.Choice{{Label: "Choose…"}}
@@ -91,6 +101,9 @@ func (d *Dialog) seriesContent() ui.Node {
 	figure := func(label, value string) ui.Node { return ui.El("div", ui.El("dt", label), ui.El("dd", value)) }
 	var topic any
 	note, use := "It replaces the topic's throughput and its peak. The other values stay.", "Use this series"
+	if growth := r.growth(d.Page.Store); growth != "" {
+		note = fmt.Sprintf("It replaces the topic's throughput and its peak. A series cannot grow, so the growth of %s no longer applies to this topic.", view.Clip(growth))
+	}
 	if r.into == d.Page.Store {
 		topic = ui.Cell(view.Field{Key: seriesTopic, Label: "Which topic is it for?", Choices: r.topicChoices(), Text: r.row})
 	} else if r.into != nil {

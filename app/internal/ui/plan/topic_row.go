@@ -238,7 +238,8 @@ func (v *View) row(row int) ui.Node {
 
 // seriesLine returns the line for the text of a field with a series.
 func (v *View) seriesLine(field, text string) ui.SeriesLine {
-	return ui.SeriesLine{Series: view.SeriesOf(text), Field: ui.If(!v.page.Store.IsLocked(view.SeriesKey), field)}
+	return ui.SeriesLine{Series: view.SeriesOf(text), Field: ui.If(!v.page.Store.IsLocked(view.SeriesKey), field),
+		IsExempt: text != "" && v.page.Store.GrowthOf(store.NewRow) != ""}
 }
 
 // hasOnlyColumns reports whether none of the other fields of a row can be shown or in use. Most rows of a large plan then
