@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bufio"
 	"errors"
 	"flag"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -14,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
+	"github.com/partsize/partsize/cmd/partsize/formats"
 )
 
 // inputFlags holds the flags that add to a command's files and settings.
@@ -216,11 +219,27 @@ func (t *terminal) series(name string) (*kafkaconf.Series, error) {
 	defer r.Close()
 	p := t.progress("reading " + name)
 	defer p.end()
-	series, err := kafkaconf.ReadSeries(r, kafkaconf.SeriesOptions{Progress: func(n int64) {
-		p.show(units.Bytes(n).String())
-	}})
+	series, err := readSeries(bufio.NewReader(r), func(n int64) { p.show(units.Bytes(n).String()) })
 	if err != nil {
 		return nil, bad(seriesHint, "%s: %v", name, plainError(err))
 	}
 	return series, nil
+}
+
+// readSeries reads a CSV file, or a response of Prometheus.
+func readSeries(r *bufio.Reader, progress func(bytes int64)) (*kafkaconf.Series, error) {
+	if start, _ := r.Peek(r.Size()); !inventory.IsRange(start) { // reading reports the error again
+		return kafkaconf.ReadSeries(r, kafkaconf.SeriesOptions{Progress: progress})
+	}
+	data, err := io.ReadAll(io.LimitReader(r, inventory.MaxSize+1))
+	if err != nil {
+		return nil, err
+	}
+	inv := formats.ReadFiles([]inventory.Source{{Data: data}}, inventory.Options{Series: true})
+	if err := inv.Err(); err != nil {
+		return nil, err
+	} else if len(inv.Series) == 0 {
+		return nil, errors.New("the response must have the write throughput of one topic, over a range of time")
+	}
+	return inv.Series[0].Series, nil
 }

@@ -51,7 +51,7 @@ Flags:
   --service NAME    Apply a managed service's defaults and rules (default: the
                     one that the files name)
   --series FILE     Measured throughput: a CSV file with a time and a rate in
-                    each row
+                    each row, or Prometheus's JSON for a range
   --series-scope partition|topic
                     What the series measures (default: one partition). Use
                     topic for BytesInPerSec; it is divided by partitions.

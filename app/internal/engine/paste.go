@@ -28,11 +28,15 @@ type pasted struct {
 	isInvalid bool // otherwise, some values may be invalid; the scenario has them too
 }
 
-func (j *job) readPasted() pasted {
+func (j *job) readPasted() pasted { return j.readPastedAs(false) }
+
+// readPastedAs reads the files with or without [inventory.Options.Series].
+func (j *job) readPastedAs(series bool) pasted {
 	version, _ := units.ParseVersion(j.Settings.Get("kafka.version"))
 	in := answer.Input{Files: j.Files, Topic: j.Options.Get(view.PasteTopic), KafkaDefaults: true, ReadOnlyInventory: true,
 		Read: func(sources []inventory.Source, options inventory.Options) *inventory.Inventory {
 			options.Version = version // its bounds apply, unless the files name another
+			options.Series = series
 			return j.read(sources, options)
 		}}
 	loaded := answer.Load(in)

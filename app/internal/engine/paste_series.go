@@ -13,9 +13,11 @@ const howToExportSeries = "Export the write throughput of one topic as CSV, with
 	"In Grafana, select Inspect, Data and Download CSV."
 
 func (j *job) pasteSeries() view.SeriesPaste {
-	read := j.readPasted()
+	read := j.readPastedAs(true)
 	all := read.loaded.Inventory().Series
-	if read.isInvalid || len(all) == 0 {
+	if len(all) == 0 && view.IsRange(j.Files) {
+		return view.SeriesPaste{IsOther: true}
+	} else if read.isInvalid || len(all) == 0 {
 		return view.SeriesPaste{Errors: append(read.problems, howToExportSeries)}
 	}
 	entries, isWhole := core.CutWholeTopic(read.Topics[0].Settings.Get(view.SeriesKey))

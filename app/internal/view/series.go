@@ -29,6 +29,9 @@ func IsSeries(files []File) bool {
 	return len(files) == 1 && inventory.Detect(files[0].Data, files[0].Name) == kafkaconf.FormatSeries
 }
 
+// IsRange reports whether the files are one response of Prometheus for a range of time, which may be a series.
+func IsRange(files []File) bool { return len(files) == 1 && inventory.IsRange(files[0].Data) }
+
 // Series is a value of [SeriesKey] as it is shown.
 type Series struct {
 	Mean, Peak, Period string

@@ -124,7 +124,7 @@ func sumRates(all []*timeSeries, source rateSource) (bytesPerSecond, seconds flo
 	return bytesPerSecond, end - start
 }
 
-// addRates adds the average throughput of each topic, summed over the brokers.
+// addRates adds the average throughput of each topic, summed over the brokers. On request, it adds the series of the only topic instead.
 func (m *metrics) addRates() error {
 	const counterSteps = 12 // a rate that rises this often without a fall is improbable
 	m.rates = m.withoutDuplicates(m.rates)
@@ -158,7 +158,10 @@ func (m *metrics) addRates() error {
 		}
 		rate, seconds := sumRates(topics[topic], best[topic])
 		if err := checkRate(topics[topic], rate); err != nil {
-			return fmt.Errorf("line %d: topic %s %w", first.line, safe(topic), err)
+			return fmt.Errorf("line %d: %s %w", first.line, subjectOf(topic), err)
+		}
+		if m.file.set.options.Series && len(topics) == 1 && len(m.sizes) == 0 && seconds > 0 {
+			return m.addSeries(topic, topics[topic], best[topic])
 		}
 		longest = max(longest, seconds)
 		m.file.doc.Rates = append(m.file.doc.Rates, inventory.Rate{
@@ -173,6 +176,13 @@ func (m *metrics) addRates() error {
 		m.file.warn(kafkaconf.Incomplete, 0, "BytesInPerSec is a snapshot and covers only the brokers in this file")
 	}
 	return nil
+}
+
+func subjectOf(topic string) string {
+	if topic == "" {
+		return "the series"
+	}
+	return fmt.Sprintf("topic %s", safe(topic))
 }
 
 // checkRate returns an error if the sum of a topic's series cannot be its throughput. The error continues the topic's name.

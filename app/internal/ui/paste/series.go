@@ -34,6 +34,9 @@ func (d *Dialog) readSeries(files []view.File) {
 	p.Store.Ask(view.SeriesPastePanel, view.Request{Files: files, FilesID: p.Store.NewFilesID()}, func(read *view.SeriesPaste) {
 		if !p.IsOpen(dialogID) {
 			return
+		} else if read.IsOther {
+			d.routeSettings(files)
+			return
 		} else if read.Errors != nil {
 			d.fail(read.Errors...)
 			return

@@ -119,10 +119,10 @@ func TestASeriesOnTheStartPageOpensAPlan(t *testing.T) {
 	assert.Contains(t, p.dialog(), "Export the write throughput of one topic as CSV")
 
 	p = newPaster(t, startPage)
-	p.Page.Paste([]view.File{{Data: []byte(`{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[0,"1e6"],[90000,"1e6"]]}]}}`)}})
-	assert.Contains(t, p.dialog(), "series in CSV")
-	require.True(t, p.choose("paste-replace"))
-	assert.Equal(t, "1MB/s", p.Page.Store.Plan.Topics[0].Settings.Get(store.PerTopic))
+	p.Page.Paste([]view.File{{Data: []byte(`{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[60,"1e6"],[90000,"1e6"]]}]}}`)}})
+	require.True(t, p.choose("paste-series"))
+	assert.Equal(t, "orders", p.Page.Store.Plan.Topics[0].Name)
+	assert.Equal(t, "1 MB/s", view.SeriesOf(p.Page.Store.Plan.Topics[0].Settings.Get(view.SeriesKey)).Mean)
 }
 
 func TestASeriesIsTheThroughputOfToday(t *testing.T) {
