@@ -66,18 +66,10 @@ func (c *Change) sharing(name string) string {
 		inventory.SharedByModule:    "Change the topic's own call of the module.",
 		inventory.SharedByReference: "Its configs are a variable or a local value, so give the topic its own copy.",
 	}[c.Resource.Sharing]
-	return textfmt.Sentences(reach, place, c.Resource.call())
-}
-
-// call returns a sentence that says which call of a module creates the topic, or "".
-func (r Resource) call() string {
-	switch {
-	case r.Module == "":
-		return ""
-	case r.Call.Line == 0:
-		return fmt.Sprintf("The call is %s.", core.Printable(r.Module))
+	if c.Resource.Module == "" {
+		return textfmt.Sentences(reach, place)
 	}
-	return fmt.Sprintf("The call is %s, in line %d of %s.", core.Printable(r.Module), r.Call.Line, core.Printable(r.Call.FileName()))
+	return textfmt.Sentences(reach, place, fmt.Sprintf("The call is %s.", core.Printable(c.Resource.CallText())))
 }
 
 // refuseLines says why no line is written, and lists the values in Kafka's notation. Only a part of them could delete records.

@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 )
 
@@ -32,6 +33,14 @@ const (
 	SharedByModule    Sharing = "module"    // each call of the module has the resource
 	SharedByReference Sharing = "reference" // the configs are a variable or a local value
 )
+
+// CallText names the call of the module, and its place if that is known.
+func (d Declaration) CallText() string {
+	if d.Call.Line == 0 {
+		return d.Module
+	}
+	return fmt.Sprintf("%s in line %d of %s", d.Module, d.Call.Line, d.Call.FileName())
+}
 
 // IsStrimzi reports whether Strimzi applies the resource.
 func (d Declaration) IsStrimzi() bool { return strings.HasPrefix(d.APIVersion, "kafka.strimzi.io/") }

@@ -217,7 +217,7 @@ func TestTheExportOfATopicInAModuleNamesItsCall(t *testing.T) {
 	p.complete()
 	p.Page.Store.Enter(view.RowField(slices.IndexFunc(p.Page.Store.Plan.Topics, func(r view.Row) bool { return r.Name == "audit" }), "retention.ms"), "10d")
 	for range 2 {
-		assert.Contains(t, fmt.Sprint(p.exported(view.ExportTerraform)), "The call is module.audit, in line 5 of infra/topics.tf.")
+		assert.Contains(t, fmt.Sprint(p.exported(view.ExportTerraform)), "The call is module.audit in line 5 of infra/topics.tf.")
 		p.reload()
 	}
 }

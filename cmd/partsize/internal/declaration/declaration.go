@@ -97,7 +97,7 @@ func Find(files Files, topic string) (found *Declaration) {
 		d := &Declaration{File: file.Name, Line: line, Values: values, topic: topic, files: files, index: i}
 		switch {
 		case file.Format == kafkaconf.FormatTerraform:
-			d.findBlock(text.Body, isInCalledModule(file, topic))
+			d.findBlock(text.Body, file.Document.Declarations[topic])
 		case file.Format != kafkaconf.FormatYAML && file.Format != kafkaconf.FormatJSON:
 			continue
 		case d.findManifest(text.Body, file.Format == kafkaconf.FormatJSON):

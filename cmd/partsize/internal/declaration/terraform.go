@@ -26,11 +26,6 @@ type block struct {
 	ownPlace            string // where the values of the one topic are, if others can share the resource
 }
 
-// isInCalledModule reports whether a topic of a Terraform file gets its values from the call of a module.
-func isInCalledModule(file inventory.File, topic string) bool {
-	return slices.ContainsFunc(file.Document.Alternatives["topic "+topic], func(s inventory.Setting) bool { return s.File != file.Name })
-}
-
 // isEnvironment reports whether a file has variables that Terraform reads only with -var-file.
 func isEnvironment(s inventory.Source) bool {
 	return strings.HasSuffix(s.Name, ".tfvars") && filepath.Base(s.Name) != "terraform.tfvars" && !strings.HasSuffix(s.Name, ".auto.tfvars")
@@ -48,7 +43,8 @@ func parseHCL(text string) (*hclsyntax.Body, error) {
 var commentsAbove = regexp.MustCompile(`(?m)(^[ \t]*(#|//).*\n)*^[ \t]*\z`)
 
 // findBlock looks for the resource that contains the topic's line.
-func (d *Declaration) findBlock(file string, isCalled bool) {
+func (d *Declaration) findBlock(file string, declared inventory.Declaration) {
+	isCalled := declared.Module != ""
 	d.Tool, d.Name, d.Reverts = Terraform, "the topic's resource", true
 	d.obstacle = errors.New("its resource type is not supported")
 	body, err := parseHCL(file)
@@ -74,7 +70,7 @@ func (d *Declaration) findBlock(file string, isCalled bool) {
 		if repeatedBy(b.Body) != "" {
 			resource.ownPlace = "its own entry"
 		} else if isCalled {
-			resource.ownPlace = "its own call of the module"
+			resource.ownPlace = fmt.Sprintf("its own call, %s", core.Printable(declared.CallText()))
 		}
 		d.resource, d.obstacle = resource, resource.obstacle(b.Body, file)
 		d.removesUnlisted = b.Labels[0] == "kafka_topic"
