@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -172,7 +171,7 @@ func FactorOf(tried, today string) string {
 	if perSecond(tried) == 0 || perSecond(today) == 0 {
 		return ""
 	}
-	return strconv.FormatFloat(math.Ceil(1000*perSecond(tried)/perSecond(today))/1000, 'f', -1, 64) + "x"
+	return factorText(perSecond(tried), perSecond(today))
 }
 
 // RawReading says what a plain number of milliseconds or bytes amounts to, such as "7 d". It returns "" for any other text.

@@ -83,6 +83,9 @@ func (v *View) allTopicsPairs() []pair {
 	case hasTopics && hasRemainder:
 		rate.Today.Placeholder = byTopic
 	}
+	if both := store.FactorOrRate(rate.Try.Text, rate.Try.UnitOf); both != nil && rate.Try.Problem != "" {
+		rate.Try.Problem, rate.Try.Readings = both.Question(), []string{both.Factor, both.RateAsFactor}
+	}
 	if rate.Try.Text == "" {
 		rate.Hint, rate.Try.Placeholder = "such as +30% or 2x", cmp.Or(rate.Try.Placeholder, ui.If(hasTopics, "e.g. 2x"))
 	}

@@ -38,6 +38,9 @@ func (f textField) key() string {
 // valueOf returns the value that a text in a field stands for.
 func (sh *Shell) valueOf(f textField, text string) string {
 	if f.name == view.FactorKey {
+		if store.FactorOrRate(text, f.unitOf) != nil { // the field asks which is meant
+			return strings.TrimSpace(text)
+		}
 		text = cmp.Or(store.FactorOf(text, f.unitOf), text)
 	}
 	shown := []string{f.text, f.unitOf, f.placeholder}
