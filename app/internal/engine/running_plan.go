@@ -90,8 +90,10 @@ func (s *scanned) effect(freed string) view.Words {
 	switch {
 	case freed != "" && (s.frees() && !s.result.AtRisk || !known || after == before):
 		return withStrongFigures(freed)
-	case !known:
+	case after == "":
 		return view.Plain("The input does not show its effect on the disks")
+	case before == "": // only the what-if has a forecast
+		return withStrongFigures(after)
 	case after == before:
 		return withStrongFigures(fmt.Sprintf("%s, as before", after))
 	}
