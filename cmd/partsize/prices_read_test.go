@@ -35,7 +35,7 @@ func TestACostNamesItsGiB(t *testing.T) {
 	solved := wordsOfScreen(t, "size --service msk --for disk brokers=3 disk=1000GB disk.used=1%"+topic)
 	assert.Regexp(t, `is for \d+ GiB`, solved)
 	assert.NotContains(t, solved, "sells GiB")
-	assert.Contains(t, markdownOf(t, "size --service msk brokers=3 disk=1000GB"+topic), "the cost is &#36;300 per month")
+	assert.Contains(t, markdownOf(t, "size --service msk brokers=3 disk=1000GB"+topic), "the cost is $300 per month")
 }
 
 func TestPricesAreDoubtedOnlyWithACause(t *testing.T) {
