@@ -79,6 +79,8 @@ func (o *outlook) ceilingNames() []string {
 		return []string{fmt.Sprintf("%s at %s of %s", o.Action, share, size), fmt.Sprintf("%s at %s", o.Action, share)}
 	case o.Enlarged.Changed > 0 || o.FullLevel > 0:
 		return []string{fmt.Sprintf("Maximum: %s", size)}
+	case o.showsSeveralSizes():
+		return []string{"Full"}
 	case o.isResized():
 		return []string{fmt.Sprintf("Full: %s → %s", format.Disk(o.units, o.Today.Size), size), "Full"}
 	}
@@ -169,17 +171,32 @@ func (o *outlook) nameCurves() {
 	o.mark(chart.Mark{Kind: chart.WithoutName, Rank: rank}, "", names...)
 }
 
+// showsEachDisk reports whether the chart has a bar for each disk.
+func (o *outlook) showsEachDisk() bool {
+	const mostDisks = 4
+	disks := o.drawn.Disks
+	isUneven := slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Percent != o.disk.Percent })
+	return o.drawn.Change != nil && o.isTimeless() && !o.IsChange && isUneven && len(disks) <= mostDisks && !o.OwnSize && !slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Lost })
+}
+
+// showsSeveralSizes reports whether those disks differ in size. Each bar is a share of its own.
+func (o *outlook) showsSeveralSizes() bool {
+	return o.showsEachDisk() && slices.ContainsFunc(o.drawn.Disks, func(d answer.PlanDisk) bool { return d.SizeText != o.disk.SizeText })
+}
+
 // markBars shows today's level beside that after a change, or else the disks as they are.
 func (o *outlook) markBars(a *answer.Answer) {
-	const mostDisks = 4
-	bar := func(level units.Bytes, text, name string) {
+	bar := func(level units.Bytes, text string, names ...string) {
 		m := chart.Mark{Kind: chart.LevelBar, Level: level, Rank: chart.Major}
 		if o.size() > 0 && level >= cmp.Or(o.Threshold, o.size()) {
 			m.Kind = chart.FullBar
 		} else if o.hasLimit() && level > o.limit {
 			m.Kind = chart.TightBar
 		}
-		o.mark(m, "", text+"\n"+name)
+		for i, name := range names {
+			names[i] = text + "\n" + name
+		}
+		o.mark(m, "", names...)
 	}
 	size := cmp.Or(o.Enlarged.Changed, o.size())
 	after := o.shortLevelText(o.Settled, size)
@@ -188,15 +205,17 @@ func (o *outlook) markBars(a *answer.Answer) {
 	}
 	o.say(o.saidOfToday())
 	o.sayOutcome(o.outcome())
-	disks := o.drawn.Disks
-	isUneven := slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Percent != o.disk.Percent })
 	switch {
 	case o.IsChange:
 		bar(o.Start, o.todayText(), o.StartName)
 		bar(o.Settled, after, "After")
-	case isUneven && len(disks) <= mostDisks && !o.OwnSize && !slices.ContainsFunc(disks, func(d answer.PlanDisk) bool { return d.Lost }):
-		for i, d := range disks {
-			bar(usage.OnDiskOf(o.size(), []units.Bytes{d.Peak}, d.Size)[0], d.Percent, fmt.Sprintf("Disk %d", i+1))
+	case o.showsEachDisk():
+		for i, d := range o.drawn.Disks {
+			names := []string{fmt.Sprintf("Disk %d", i+1)}
+			if o.showsSeveralSizes() {
+				names = []string{fmt.Sprintf("Disk %d: %s", i+1, d.SizeText), d.SizeText, names[0]}
+			}
+			bar(usage.OnDiskOf(o.size(), []units.Bytes{d.Peak}, d.Size)[0], d.Percent, names...)
 		}
 		if peak, size := a.EvenedOut(); size > 0 {
 			even := chart.Mark{Kind: chart.EvenLine, Level: usage.OnDiskOf(o.size(), []units.Bytes{peak}, size)[0], Rank: chart.Major}

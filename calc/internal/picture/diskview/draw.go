@@ -149,16 +149,23 @@ func (d *drawing) shapes() {
 	for i := range d.disks {
 		d.disk(i)
 	}
-	if d.evened > 0 {
-		d.add("<line class='l-changed' x2='100%%' y1='%.2f%%' y2='%.2[1]f%%'></line>", d.y(d.evened))
-	}
-	if d.limit == 0 {
+	d.level("l-changed", d.evened)
+	d.level("usage-limit", d.limit)
+}
+
+// level draws a line across all disks, at the share that a level has of the largest. It skips 0.
+func (d *drawing) level(class string, ofLargest units.Bytes) {
+	if ofLargest == 0 {
 		return
 	}
 	for _, g := range d.groups(func(a, b *disk) bool { return a.size == b.size }) {
-		limit := units.Bytes(float64(g.size) * percent(d.limit, d.Capacity) / 100)
-		d.add("<line class='usage-limit' x1='%.2f%%' x2='%.2f%%' y1='%.2f%%' y2='%.2[3]f%%'></line>", g.left, g.right, d.y(limit))
+		d.add("<line class='%s' x1='%.2f%%' x2='%.2f%%' y1='%.2f%%' y2='%.2[4]f%%'></line>", class, g.left, g.right, d.y(d.onDisk(g.disk, ofLargest)))
 	}
+}
+
+// onDisk returns the same share of a disk as a level has of the largest.
+func (d *drawing) onDisk(one *disk, ofLargest units.Bytes) units.Bytes {
+	return units.Bytes(float64(one.size) * percent(ofLargest, d.Capacity) / 100)
 }
 
 // disk draws a disk. Its outline is its capacity.

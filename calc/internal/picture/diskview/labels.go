@@ -127,9 +127,10 @@ func (d *drawing) tags(disks []group, width float64) {
 //text:no
 func (d *drawing) blockLabels(g group, width, height float64) {
 	const lowest, margin = 12, 8 // pixels
+	limit := d.onDisk(g.disk, d.limit)
 	label := func(fill string, from, to units.Bytes, forms ...string) {
-		if from < d.limit && d.limit < to && (d.y(from)-d.y(d.limit))*height/100 >= lowest {
-			to = d.limit // its line would cross the label
+		if from < limit && limit < to && (d.y(from)-d.y(limit))*height/100 >= lowest {
+			to = limit // its line would cross the label
 		}
 		if (d.y(from)-d.y(to))*height/100 >= lowest {
 			d.text("block-label on-"+fill, g.centre(), (d.y(from)+d.y(to))/2, 4, svgtext.Fit(d.width*width/100-margin, forms...))

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
@@ -38,7 +39,7 @@ type Picture struct {
 // disk is one bar.
 type disk struct {
 	rack          string   // "" if there is only one
-	broker, name  []string // forms of the labels, longest first; name is nil if every broker has one disk
+	broker, name  []string // forms of the labels, longest first; name is nil if every broker has one disk, and all have one size
 	title, tag    string   // the tooltip, and the label below the bar
 	level         string   // the class of the tag
 	fullest, lost bool
@@ -111,8 +112,8 @@ func stacked(blocks []block) (merged []block) {
 
 // ShowEvened adds the level that evening out the disks can reach, if the answer has one.
 func (p *Picture) ShowEvened(a *answer.Answer) {
-	if peak, size := a.EvenedOut(); size == p.Capacity {
-		p.evened = peak
+	if peak, size := a.EvenedOut(); slices.ContainsFunc(p.disks, func(d disk) bool { return d.size == size }) {
+		p.evened = units.Bytes(intmath.MulDiv(int64(peak), int64(p.Capacity), int64(size)))
 	}
 }
 

@@ -48,12 +48,15 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 	})
 	severalRacks := brokers[0][0].Rack != brokers[len(brokers)-1][0].Rack
 	severalDisks := slices.ContainsFunc(brokers, func(disks []answer.PlanDisk) bool { return len(disks) > 1 })
+	severalSizes := slices.ContainsFunc(c.Disks, func(d answer.PlanDisk) bool { return d.Size > 0 && d.SizeText != largest.SizeText })
 	short := shortPaths(brokers)
 	for i, d := range slices.Concat(brokers...) {
 		bar := p.disk(d, picture.Capacity)
 		bar.fullest = isSameDisk(d, fullest)
 		if severalDisks {
 			bar.name = []string{clip(d.Path), short[i]}
+		} else if severalSizes { // the label of the capacity is only that of the largest
+			bar.name = []string{d.SizeText}
 		}
 		if severalDisks && d.New {
 			bar.name = []string{fmt.Sprintf("%s, new", short[i]), "new", short[i]}
