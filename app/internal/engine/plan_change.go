@@ -225,6 +225,9 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 	case key == "storage" || key == "disk" && view.InstanceOf(j.Plan.Cluster).Limits().Scope == view.InstanceStorage:
 		figure = withSpacedUnit(value)
 		label = fmt.Sprintf("Storage of %s", figure)
+	case (key == "disk" || key == view.LogDirs) && strings.Contains(value, ",") && smallestOf(value) != "":
+		figure = withSpacedUnit(smallestOf(value))
+		label = fmt.Sprintf("Disks of at least %s", figure)
 	case key == "disk":
 		figure = withSpacedUnit(j.eachDisk(value))
 		label = fmt.Sprintf("Disks of %s", figure)
@@ -258,6 +261,21 @@ func (j *job) fixInWords(setting, value string) (label, figure string) {
 		label = fmt.Sprintf("Limit %s to %s", name, figure)
 	}
 	return label, figure
+}
+
+// smallestOf returns the smallest size in a list of sizes, or of paths with their sizes. It returns "" if an item has none.
+func smallestOf(list string) (smallest string) {
+	var least units.Bytes
+	for item := range strings.SplitSeq(list, ",") {
+		text := item[strings.LastIndexByte(item, ':')+1:]
+		size, err := units.ParseBytes(text)
+		if err != nil {
+			return ""
+		} else if smallest == "" || size < least {
+			smallest, least = text, size
+		}
+	}
+	return smallest
 }
 
 // withSpacedUnit returns a size or a rate as it is printed, such as 2 TB.

@@ -45,8 +45,8 @@ func (c Cluster) HasUnequalRacks() bool {
 	return slices.ContainsFunc(racks, func(rack []int32) bool { return len(rack) != len(racks[0]) })
 }
 
-// hasUnequalBrokers reports whether the brokers differ in the total size of their disks.
-func (c Cluster) hasUnequalBrokers() bool {
+// HasUnequalBrokers reports whether the brokers differ in the total size of their disks.
+func (c Cluster) HasUnequalBrokers() bool {
 	return c.Capacity() > c.Disk()*units.Bytes(len(c.Brokers))
 }
 

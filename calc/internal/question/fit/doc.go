@@ -8,7 +8,7 @@
 //     A single topic, a service's own check, and packages diff and solver calculate their dates themselves.
 //     autoscaling.go adds the sizes that the disks reach, and autoscaling_fixes.go the fixes that go with them.
 //   - Fixes are searched for in search.go, fixes.go and cluster_fixes.go, verified in again.go, and ordered in fix_order.go.
-//     fix_price.go has the price of a suggestion.
+//     fix_price.go has the price of a suggestion, and larger_disks.go the sizes that shrink no disk.
 //   - A comparison starts in compare.go or compare_cluster.go. transition.go and course*.go follow its disks, and change_cause.go,
 //     raised.go and change_fixes.go find what overfills them. change_list.go lists what changes, and change_data.go what is freed
 //     and copied. change_rows.go and change_instance.go leave out a rise that never ends.

@@ -1,0 +1,20 @@
+package scenario
+
+import (
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// enterListedSizes moves a value of disk with a size for each broker from some settings into the plan, because only that can hold one. It
+// returns the other settings.
+func (in *Input) enterListedSizes(settings []core.Pair) (others []core.Pair, isListed bool) {
+	list := valueOf(settings, "disk")
+	if in.Document == nil || planfile.DiskSizes(list) == nil {
+		return settings, false
+	}
+	d := *in.Document
+	d.Cluster = d.Cluster.With("disk", list)
+	in.Document = &d
+	return link.Pairs(settings).Without("disk"), true
+}
