@@ -242,7 +242,7 @@ func TestChangeFromTheScriptWithSchemas(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "plan.json"), []byte(p.export("#plan-save")), 0o644))
 		assert.Equal(t, want.Transition, askCLI(t, dir, "cluster plan.json").Transition, "the saved plan")
 	}
-	p.typeAll("throughput.factor=2")
+	p.typeAll("throughput.factor=2x")
 	try("throughput=2x")
 	p.typeAll("throughput.factor= topics.0.retention.ms=10")
 	try("gps:retention=10d")

@@ -81,7 +81,8 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 		add(value, v.contradicts(key, value))
 	}
 	if unit != "" {
-		add(text(2*number), v.contradicts(key, store.Completed(key, text(2*number), unit)))
+		isAskedAbout := key == view.FactorKey && store.FactorOrRate(text(2*number), f.unitOf) != nil
+		add(text(2*number), isAskedAbout || v.contradicts(key, store.Completed(key, text(2*number), unit)))
 	}
 	return edits
 }
