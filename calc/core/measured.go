@@ -16,6 +16,25 @@ import (
 type history struct {
 	bytes units.Bytes
 	age   units.Millis // of the oldest record; 0: the time in which the producers write that much
+	rolls rolling      // of the config that has written it; zero if that is the scenario's own
+}
+
+// rolling is the part of a config that decides where a segment ends.
+type rolling struct {
+	bytes, indexBytes units.Bytes
+	ms, jitter        units.Millis
+}
+
+func rollingOf(log sim.LogConfig) rolling {
+	return rolling{log.SegmentBytes, log.SegmentIndexBytes, log.SegmentMs, log.SegmentJitterMs}
+}
+
+// writtenWith returns the config under which the history is written. A change does not cut the existing segments anew.
+func (h history) writtenWith(log sim.LogConfig) sim.LogConfig {
+	if r := h.rolls; r != (rolling{}) {
+		log.SegmentBytes, log.SegmentIndexBytes, log.SegmentMs, log.SegmentJitterMs = r.bytes, r.indexBytes, r.ms, r.jitter
+	}
+	return log
 }
 
 // measuredSize validates topic.size, partition.size and oldest.record, and returns the history of the simulated partition.
@@ -53,8 +72,12 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 			return
 		}
 		kept := stored.Kept(s.log)
-		h = history{kept.Bytes, kept.Age}
+		h = history{bytes: kept.Bytes, age: kept.Age}
 		if site.Start != nil {
+			changesAtOnce := len(s.steps) > 0 && s.steps[0].At == 0 // such a step precedes the history
+			if today := stored.WrittenWith(); today != nil && rollingOf(*today) != rollingOf(s.log) && !changesAtOnce {
+				h.rolls = rollingOf(*today)
+			}
 			// The figures of a comparison leave out the transition. Only the disks show it; see [Scenario.fromStored]. But an idle log
 			// has nothing else than today's data.
 			retention, _ := s.log.LocalRetention()
@@ -69,9 +92,10 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 	b := s.work.played().backlog // the history as b.calls appends, whose timestamps span b.age
 	// The history rolls by size, by time or at a full time index, whichever makes the most segments. An append causes at most
 	// one roll by time, and counts as at most one index entry.
-	bySize := int64(h.bytes / max(s.log.SegmentBytes, 1))
-	byTime := min(b.calls, int64(b.age/max(s.log.MaxSegmentMs(), 1)))
-	byIndex := min(b.calls, int64(h.bytes/s.perEntry())) / max(int64(s.log.SegmentIndexBytes/sim.TimeIndexEntry), 1)
+	log := h.writtenWith(s.log)
+	bySize := int64(h.bytes / max(log.SegmentBytes, 1))
+	byTime := min(b.calls, int64(b.age/max(log.MaxSegmentMs(), 1)))
+	byIndex := min(b.calls, int64(h.bytes/s.perEntry())) / max(int64(log.SegmentIndexBytes/sim.TimeIndexEntry), 1)
 	r.checkSegments(max(bySize, byTime, byIndex))
 }
 

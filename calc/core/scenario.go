@@ -133,7 +133,11 @@ func Problems(err error) []*units.FieldError {
 
 // Plan returns the input of a [Simulation].
 func (s Scenario) Plan() sim.Plan {
-	source := s.work.played().newSource(s.steps)
+	played, first, steps := s.work.played(), s.work.history.writtenWith(s.log), s.steps
+	if first != s.log {
+		steps = append([]sim.Step{{At: played.backlog.end, Do: sim.Configure{Log: s.log}}}, steps...)
+	}
+	source := played.newSource(steps)
 	// A running topic may just have been changed to LogAppendTime, and its stored records then have the timestamps that were observed.
 	source.storedAtAppendTime = s.log.LogAppendTime && !s.work.follower && s.site().Continuer == nil
 	if s.work.history.bytes > 0 && s.work.stamp.Kind == sim.AbsentTimestamp {
@@ -144,7 +148,7 @@ func (s Scenario) Plan() sim.Plan {
 		broker.InitialTaskDelay = min(broker.InitialTaskDelay, max(broker.RetentionCheckInterval, backlog.end+1))
 	}
 	return sim.Plan{
-		Log: s.log, Broker: broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
+		Log: first, Broker: broker, Version: s.version, Epoch: Epoch, Until: s.horizon, Seed: s.seed,
 		Steps: source, Producers: source, Remote: s.remote, Cleaner: s.cleanerConfig(),
 	}
 }

@@ -53,7 +53,7 @@ func (p *earlierTraffic) Lasting(time units.Millis) (steps sim.StepSource, now u
 
 func (p *earlierTraffic) AtOnce(size units.Bytes, age units.Millis) sim.StepSource {
 	w := p.work
-	w.history = history{size, age}
+	w.history = history{bytes: size, age: age}
 	w.start, w.until = 1, 0
 	source := w.played().newSource(nil)
 	source.storedAtAppendTime = p.atAppendTime

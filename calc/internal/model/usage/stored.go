@@ -84,8 +84,11 @@ func (s Stored) WasIdle() bool {
 // keptOfIdle is [Stored.Kept] for a log whose segments no write changes, so that it needs no average.
 func (s Stored) keptOfIdle(log sim.LogConfig) Stored {
 	var excess units.Bytes
-	if log.RetentionMs >= 0 {
-		excess = s.Bytes - s.since(log.RetentionMs).Bytes
+	if today, kept := s.Past.plan, log.RetentionMs; kept >= 0 {
+		if today.Log.RetentionMs < 0 || kept < today.Log.RetentionMs { // more records expire until the first check, which can be hours away
+			kept = max(kept-today.Broker.InitialTaskDelay, 0)
+		}
+		excess = s.Bytes - s.since(kept).Bytes
 	}
 	if log.RetentionBytes >= 0 {
 		excess = max(excess, s.Bytes-log.RetentionBytes)
