@@ -2,6 +2,7 @@ package brief
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -38,6 +39,9 @@ type UntilFull struct {
 	Retention units.Millis
 	Fill      units.Millis // the time in which a segment fills; 0 if it is unknown
 	Most      units.Millis // the highest age, if Fill is known
+	// Quiet is the throughput of a partition below which a segment fills slowly enough for Age. It is 0 if the input implies a
+	// throughput, or if any explains that age.
+	Quiet measured.PerDay
 }
 
 // NamesTime reports whether the time of the daily cleanup is the main cause.
@@ -52,6 +56,8 @@ func (u UntilFull) Phrase(w Words) Phrase {
 		cause = w.Say("%s, and one fills in %s", cause, u.Fill)
 	}
 	switch {
+	case u.Quiet > 0:
+		return w.Say("%s below %s per partition: %s", NormalAge(u.Age), u.Quiet.Text(w.Units), cause)
 	case u.Age > 0:
 		return w.Say("%s: %s", NormalAge(u.Age), cause)
 	case u.Fill > 0:
