@@ -1,7 +1,9 @@
 package report
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sim"
@@ -12,39 +14,68 @@ import (
 // equal intervals. A compacted topic has additional columns for its clean and dirty bytes and its cleanings,
 // and a tiered one for remote storage. All cells are non-negative integers, so a spreadsheet cannot mistake one for a formula.
 func CSV(a *core.Answer) []byte {
-	b := []byte("from_ms,to_ms,log_low,log_high,indexes_low,indexes_high,awaiting_low,awaiting_high,apparent_low,apparent_high,allocated_low,allocated_high")
-	_, compacted := a.Scenario.Compaction()
-	if compacted {
-		b = append(b, ",clean_low,clean_high,dirty_low,dirty_high,cleanings"...)
+	log := CSVLog{Spans: slices.Clone(a.Timeline.Envelope())}
+	for i := range log.Spans {
+		log.Spans[i].To = min(log.Spans[i].To, a.Timeline.Until())
 	}
-	_, tiered := a.Scenario.Remote()
-	if tiered {
-		b = append(b, ",remote_low,remote_high"...)
+	_, log.Compacted = a.Scenario.Compaction()
+	_, log.Tiered = a.Scenario.Remote()
+	return CSVOf(log)
+}
+
+// CSVLog is the columns of one log.
+type CSVLog struct {
+	Prefix            string // of their names
+	Compacted, Tiered bool
+	Spans             []sim.Bucket
+}
+
+// CSVOf is [CSV] for logs side by side. The intervals are those of the first. The cells of a log that ends earlier are empty.
+func CSVOf(logs ...CSVLog) []byte {
+	b := []byte("from_ms,to_ms")
+	for _, log := range logs {
+		for _, c := range log.cells(sim.Bucket{}) {
+			b = append(b, ","+log.Prefix+c.name...)
+		}
 	}
-	b = append(b, '\n')
-	until := a.Timeline.Until()
-	for _, s := range a.Timeline.Envelope() {
-		b = strconv.AppendInt(b, int64(s.From), 10)
-		b = append(b, ',')
-		b = strconv.AppendInt(b, int64(min(s.To, until)), 10)
-		ranges := []sim.Range[units.Bytes]{s.Log, s.Indexes, s.Awaiting, s.Apparent, s.Allocated}
-		if compacted {
-			ranges = append(ranges, s.Clean, s.Dirty)
+	for i, s := range logs[0].Spans {
+		b = strconv.AppendInt(append(b, '\n'), int64(s.From), 10)
+		b = strconv.AppendInt(append(b, ','), int64(s.To), 10)
+		for _, log := range logs {
+			if i >= len(log.Spans) {
+				b = append(b, strings.Repeat(",", len(log.cells(s)))...)
+				continue
+			}
+			for _, c := range log.cells(log.Spans[i]) {
+				b = strconv.AppendInt(append(b, ','), c.value, 10)
+			}
 		}
-		for _, r := range ranges {
-			b = append(b, ',')
-			b = strconv.AppendInt(b, int64(r.Low), 10)
-			b = append(b, ',')
-			b = strconv.AppendInt(b, int64(r.High), 10)
-		}
-		if compacted {
-			b = strconv.AppendInt(append(b, ','), s.Cleanings, 10)
-		}
-		if tiered {
-			b = strconv.AppendInt(append(b, ','), int64(s.Remote.Low), 10)
-			b = strconv.AppendInt(append(b, ','), int64(s.Remote.High), 10)
-		}
-		b = append(b, '\n')
 	}
-	return b
+	return append(b, '\n')
+}
+
+type csvCell struct {
+	name  string
+	value int64
+}
+
+//text:no
+func (log CSVLog) cells(s sim.Bucket) (cells []csvCell) {
+	add := func(name string, r sim.Range[units.Bytes]) {
+		cells = append(cells, csvCell{name + "_low", int64(r.Low)}, csvCell{name + "_high", int64(r.High)})
+	}
+	add("log", s.Log)
+	add("indexes", s.Indexes)
+	add("awaiting", s.Awaiting)
+	add("apparent", s.Apparent)
+	add("allocated", s.Allocated)
+	if log.Compacted {
+		add("clean", s.Clean)
+		add("dirty", s.Dirty)
+		cells = append(cells, csvCell{"cleanings", s.Cleanings})
+	}
+	if log.Tiered {
+		add("remote", s.Remote)
+	}
+	return cells
 }
