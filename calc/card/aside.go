@@ -28,7 +28,7 @@ func (b *builder) addFirstNote() {
 // addAside starts the caption with a result that the headline and the drawing lack. Without it, a field
 // such as the retention time of a tiered topic would seem to change nothing.
 func (b *builder) addAside() {
-	b.aside = b.remoteStorage
+	b.aside = b.secondResult
 	if b.verbatim && b.answer.AgeHeadline() != "" {
 		b.aside = b.answer.AgeHeadline() + "."
 	}

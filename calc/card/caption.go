@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -34,6 +35,9 @@ var leadingKeys = []string{"topic.produce", "produce", "topic.size", "partition.
 // phrase describes a setting: the main ones in words, and the others as they are typed.
 func phrase(key, value string) string {
 	value = textfmt.Clip(strings.TrimSpace(value), 32)
+	if value == "0" && slices.Contains(keyset.ThroughputForms, key) {
+		return "no writes"
+	}
 	switch key {
 	case "topic.produce":
 		return fmt.Sprintf("%s per topic", value)
@@ -155,6 +159,18 @@ func unitsOf(settings link.Pairs) format.Units {
 	return format.Decimal
 }
 
+// sharedRetention returns the one retention time that a service applies in place of those of the topics, or "".
+func (b *builder) sharedRetention() string {
+	service, err := provider.ServiceOf(b.options.Get(link.Service))
+	if err != nil || !service.Cleans {
+		return ""
+	}
+	return b.load().Instance(service).Request.ShareRetention().Value
+}
+
+// isRetentionTime reports whether a key, which may name a topic, sets retention.ms.
+func isRetentionTime(key string) bool { return fields.Named(key).Key == "retention.ms" }
+
 // caption states the inputs, the assumptions, and the settings that are not simulated.
 func (b *builder) caption() {
 	given := b.settings
@@ -167,6 +183,11 @@ func (b *builder) caption() {
 		}
 	}
 	given = given.Without("kafka.version", b.unused).Without(b.unlisted...)
+	if shared := b.sharedRetention(); shared != "" { // the answer uses none of the others
+		given = slices.DeleteFunc(given, func(p core.Pair) bool { return isRetentionTime(p.Key) })
+		b.inputs = append(b.inputs, fmt.Sprintf("%s for all topics", phrase("retention.ms", shared)))
+		b.perTopic = slices.DeleteFunc(b.perTopic, isRetentionTime)
+	}
 	if rate := given.Get("topic.produce"); rate != "" && b.hasOthers {
 		name := textfmt.Clip(cmp.Or(given.Get("topic.name"), "this topic"), 24)
 		b.inputs = append(b.inputs, fmt.Sprintf("%s for %s", textfmt.Clip(rate, 32), name))
@@ -174,6 +195,9 @@ func (b *builder) caption() {
 	}
 	if inputs := slices.Concat(b.inputs, phrases(append(given, b.shownOptions.Without(link.Service, link.SolveTopic, scenario.TodayOption, planlink.BaselineOption)...))); len(inputs) > 0 {
 		b.Inputs = strings.Join(inputs, ", ") + "."
+	}
+	if b.trial.Player != nil { // the note has the change
+		b.Inputs = fmt.Sprintf("Today: %s", b.Inputs)
 	}
 	var sentences []string
 	if day := calendar.Parse(b.options.Get(planfile.DayKey)); !day.IsZero() {

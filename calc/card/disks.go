@@ -95,7 +95,7 @@ func (b *builder) drawPlan(a *answer.Answer) (deciding answer.PlanCase) {
 	if plan == nil {
 		return deciding
 	}
-	b.remoteStorage = remoteStorageOf(plan)
+	b.secondResult = remoteStorageOf(plan)
 	deciding = plan.Cases[max(0, slices.IndexFunc(plan.Cases, func(c answer.PlanCase) bool { return c.Deciding }))]
 	grows := deciding.Change != nil && usage.CourseOf(deciding.Change).IsObserved
 	b.plannedFor = b.timeOfGrowth(deciding)

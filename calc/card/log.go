@@ -3,6 +3,7 @@ package card
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
@@ -22,15 +23,16 @@ func (b *builder) log() error {
 	if err != nil {
 		return err
 	}
+	if b.trial.Verdict != nil {
+		b.top(b.trial.Verdict)
+	}
 	cause := b.Summary
 	log, err := b.drawLog(a)
 	if err != nil {
 		return err
 	}
 	b.shownOptions = append(b.shownOptions, b.options.Only(link.InstanceKeys...).Without(link.ServiceTopics)...)
-	if log.Metadata != nil && log.Metadata.Verdict == core.VerdictAtRisk && b.Status != chart.Error && !b.verbatim {
-		b.top(log.Check)
-	}
+	b.judgeMetadata(log)
 	switch {
 	case b.row == nil:
 	case b.options.Get(link.At) != "":
@@ -47,32 +49,45 @@ func (b *builder) log() error {
 	return nil
 }
 
+// judgeMetadata adds the verdict on the metadata of a tiered log, as the page does. A risk leads, and a metadata retention that was
+// entered and is long enough is confirmed.
+func (b *builder) judgeMetadata(log *logview.Log) {
+	if log.Metadata == nil || b.Status == chart.Error {
+		return
+	}
+	isAtRisk := log.Metadata.Verdict == core.VerdictAtRisk
+	isConfirmed := statuses[log.Check.Sign()] == chart.OK && b.settings.Get(metadataRetention) != "" && b.trial.Remains == ""
+	isOnlyQuestion := answer.AsksOnlyAboutMetadata(link.Input(b.settings)) && b.Status != chart.Warning && b.options.Get(link.At) == ""
+	switch {
+	case !b.verbatim && (isAtRisk || isConfirmed && isOnlyQuestion):
+		b.top(log.Check)
+		b.noteBasis(log) // the new headline has replaced the notes
+	case isConfirmed:
+		b.secondResult = strings.TrimSuffix(log.Check.Brief().Headline, ".") + "."
+	}
+}
+
 // drawLog makes the log of a simulated topic the card's drawing. If there is none, the caption says why.
 func (b *builder) drawLog(a *core.Answer) (*logview.Log, error) {
 	service := b.options.Get(link.Service)
 	if _, err := provider.ServiceOf(service); service != "" && err != nil {
 		return nil, errors.New(report.ProblemText(core.Problems(err)[0]))
 	}
-	s := b.load()
-	topic := &logview.Topic{Simulated: a, Surroundings: logview.Survey(b.ctx, s, a, service)}
-	if b.files != nil && b.files.Topic != "" {
-		if scanned, err := answer.Ask(b.ctx, s, answer.Scan{SizesOnly: true}); err == nil { // other files show no log
-			topic.Scan, topic.Name = scanned.Detail.(*answer.ScanResult), b.files.Topic
-		}
+	log := b.trial.triedLog()
+	if log == nil {
+		log = b.logOf(a, service)
+	} else {
+		defer func() { log.Yield = nil }() // the player outlives the card
 	}
-	log := logview.NewStage(topic, nil, b.alive).Today
 	if !b.alive() {
 		return nil, ErrStopped
 	}
 	b.omitAssumed("produce") // no log is drawn at the example throughput without saying so
 	source := log.Source()
-	switch {
-	case source.Basis == present.None && log.Crowded != nil:
+	if source.Basis == present.None && log.Crowded != nil {
 		b.showInstance(log.Crowded)
-	case source.Basis == present.Illustrated:
-		b.note(fmt.Sprintf("An illustration at %s per day.", log.Size(source.Daily)))
-	default:
-		b.note(log.Note())
+	} else {
+		b.noteBasis(log)
 	}
 	if source.Basis == present.None {
 		return log, nil
@@ -92,6 +107,27 @@ func (b *builder) drawLog(a *core.Answer) (*logview.Log, error) {
 	}
 	b.Summary = b.row.Sentence()
 	return log, nil
+}
+
+// noteBasis says what the drawing of a log rests on, or why there is none.
+func (b *builder) noteBasis(log *logview.Log) {
+	if source := log.Source(); source.Basis == present.Illustrated {
+		b.note(fmt.Sprintf("An illustration at %s per day.", log.Size(source.Daily)))
+	} else {
+		b.note(log.Note())
+	}
+}
+
+// logOf returns the log that a simulated topic has today. It is nil if the card was canceled.
+func (b *builder) logOf(a *core.Answer, service string) *logview.Log {
+	s := b.load()
+	topic := &logview.Topic{Simulated: a, Surroundings: logview.Survey(b.ctx, s, a, service)}
+	if b.files != nil && b.files.Topic != "" {
+		if scanned, err := answer.Ask(b.ctx, s, answer.Scan{SizesOnly: true}); err == nil { // other files show no log
+			topic.Scan, topic.Name = scanned.Detail.(*answer.ScanResult), b.files.Topic
+		}
+	}
+	return logview.NewStage(topic, nil, b.alive).Today
 }
 
 // drawMainTopic draws the log of the main topic in place of a chart, whose axes the cards of a figure could not share.

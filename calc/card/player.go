@@ -93,6 +93,8 @@ type Track struct {
 	Title   string
 	History chart.Chart
 	Marks   string // SVG elements for a slider that is 32 pixels high
+	// ChangeMark is the SVG elements that mark the change in a History without a [Frame.Cursor].
+	ChangeMark string
 
 	From         units.Millis  // the first moment
 	Whole        report.Window // the limits of [Player.Zoom]; they are equal if the log's future is unknown
@@ -122,12 +124,29 @@ func (p *Player) Track(whole bool) Track {
 	}
 	t := Track{From: w.From, Until: w.To, Whole: report.Window{From: source.Now, To: source.Timeline.Until()}, Note: stage.Today.Note(), FromNow: source.Stored,
 		Illustration: source.Basis == present.Illustrated, Unexplained: source.Outlook <= present.NoRetention,
-		Legend: stage.Legend(), Title: p.history.Title, History: p.history.Chart, Marks: p.history.Marks}
+		Legend: stage.Legend(), Title: p.history.Title, History: p.history.Chart, Marks: p.history.Marks, ChangeMark: p.history.ChangeMark()}
 	t.Change = report.Window{From: stage.ChangedAt, To: stage.EffectAt}
 	if source.Outlook == present.Continues && source.Basis < present.Scanned {
 		t.Simulation = &source.Answer
 	}
 	return t
+}
+
+// CSV returns the curves of [Track.History] as a table, or nil if there are none. Discard it if yield has returned false.
+func (p *Player) CSV(yield func() bool) []byte {
+	track := p.Track(false)
+	if track.From >= track.Until {
+		return nil
+	}
+	p.built.SetYield(yield)
+	defer p.built.SetYield(nil)
+	return p.built.CSV(p.window)
+}
+
+// ChangesStoredLog reports whether the change of [Player.Compare] is drawn, and starts from a log with a measured size or age.
+func (p *Player) ChangesStoredLog() bool {
+	stage := p.stage()
+	return stage != nil && stage.Try != nil && stage.Today.Source().Stored
 }
 
 // Cue selects a [Frame].

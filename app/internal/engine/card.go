@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/link"
@@ -37,6 +37,9 @@ func (j *job) card() (v view.Card) {
 	}
 	p := card.Placement{Site: j.Options.Get(view.CardSite), Theme: cmp.Or(chart.Theme(j.Options.Get(link.Theme)), chart.Auto)}
 	c := figure.Cards[0]
+	if j.Options.Get(view.CardSide) == view.TrySide {
+		c = figure.Cards[len(figure.Cards)-1]
+	}
 	if shown := j.answerOf(j.Plan); shown != nil && !c.AgreesWith(shown) {
 		return view.Card{Problems: []string{"The card would show another answer than this page."}}
 	}
@@ -83,30 +86,61 @@ func (j *job) cardFixes() (fixes []view.Action) {
 	return fixes
 }
 
-// variants returns the scenario of a card. For the snippets of a log, Try follows. key is the setting that it changes, if
-// that is only one.
+// variants returns the scenario of a card. For the snippets and the downloads of a log, Try follows. key is the setting that it
+// changes, if that is only one.
 func (j *job) variants() (key string, variants []card.Variant) {
-	variant := func(value string, changes view.Pairs) card.Variant {
-		options := j.Options
-		if value != "" { // the others are a reader's edits
-			changes, options = asOptions(changes, options)
-		}
-		state := link.State{Settings: link.Input(j.Settings), Options: options}
-		return card.Variant{Value: value, Source: card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes, Today: j.Options.Get(view.TodayOption)}}
-	}
 	changes := view.Tried(j.Options)
-	if len(changes) == 0 || j.Item != link.PartLog || j.Options.Get(view.CardSite) == "" {
-		return "", []card.Variant{variant("", link.Decode(j.Options.Get(view.CardEdits)))}
+	if len(changes) == 0 || j.Item != link.PartLog || j.Options.Get(view.CardSite)+j.Options.Get(view.CardSide) == "" {
+		return "", []card.Variant{{Source: j.cardSource(j.Options, link.Decode(j.Options.Get(view.CardEdits)))}}
 	}
-	ctx, today, tried := j.scenarios()
-	before, after := j.topicOf(ctx, today), j.topicOf(ctx, tried)
-	if key = changes[0].Key; len(changes) > 1 || before.Get(key) == after.Get(key) {
-		key, variants = "", []card.Variant{variant("Today", nil), variant("Try", changes)}
-	} else {
-		variants = []card.Variant{variant(cmp.Or(before.Get(key), "Not set"), nil), variant(cmp.Or(after.Get(key), "Not set"), changes)}
+	trial, edition := j.trialOnScreen()
+	options := link.Override(j.Options, edition)
+	today, tried := card.Variant{Value: "Today", Source: j.cardSource(options, nil)}, card.Variant{Value: "Try", Source: j.cardSource(options, nil)}
+	if trial.Player == nil {
+		settings, options := asOptions(changes, options)
+		tried.Source = j.cardSource(options, settings)
 	}
-	if compared, invalid := j.ask(ctx, today, answer.Compare{With: tried}); invalid == nil && compared.Effect().LosesData {
-		variants[1].Source.Loss = "The change deletes records."
+	today.Source.Trial, tried.Source.Trial = card.Trial{Changes: changes, Loss: trial.Loss}, trial
+
+	ctx, was, becomes := j.scenarios()
+	before, after := j.topicOf(ctx, was), j.topicOf(ctx, becomes)
+	if only := changes[0].Key; len(changes) == 1 && before.Get(only) != after.Get(only) {
+		key, today.Value, tried.Value = only, cmp.Or(before.Get(only), "Not set"), cmp.Or(after.Get(only), "Not set")
 	}
-	return key, variants
+	return key, []card.Variant{today, tried}
+}
+
+func (j *job) cardSource(options, changes view.Pairs) card.Source {
+	state := link.State{Settings: link.Input(j.Settings), Options: options}
+	return card.Source{State: state, View: card.View(j.Item), Yield: j.alive, Changes: changes, Today: j.Options.Get(view.TodayOption)}
+}
+
+// trialOnScreen returns what the Partition tab shows of the changes that are tried, and the edition that it assumes for both sides.
+func (j *job) trialOnScreen() (_ card.Trial, edition view.Pairs) {
+	ofCard := j.Options
+	defer func() { j.Options = ofCard }()
+	j.Options = j.Options.Only(slices.Concat(view.LogOptions, view.ClusterOptions, link.PasteKeys)...)
+	trial := card.Trial{Changes: view.Tried(j.Options), IsAfter: true}
+	if _, err := j.runOf(j.input()); err != nil { // the card reports it
+		return trial, nil
+	}
+	s := j.stage()
+	if s.trial == nil {
+		return trial, nil
+	}
+	if _, effect := j.outcomeOfTrial(s); effect.LosesData {
+		trial.Loss = view.DeletesRecords
+	}
+	if isAtRisk(s.player) && !isAtRisk(s.trial) {
+		trial.Remains = view.StillAtRisk
+	}
+	if s.player.ChangesStoredLog() {
+		trial.Player = s.player
+		if check := j.checkAtService(j.triedSettings()); check != nil && j.brief(check).Level == view.Error {
+			trial.Verdict = check
+		} else if !s.player.Track(false).Unexplained {
+			trial.Verdict = j.comparison()
+		}
+	}
+	return trial, s.edition
 }

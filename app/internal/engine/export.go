@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/report"
 )
 
 func init() {
@@ -19,13 +18,19 @@ func init() {
 // exportedEvents limits the events in a partition's JSON.
 const exportedEvents = 10_000
 
-// exportData returns the CSV or JSON of a partition, in the CLI's formats.
+// exportData returns the CSV of the chart on screen, or the CLI's JSON for the partition or for the change that is tried.
 func (j *job) exportData() view.Export {
 	if j.Item != view.ExportJSON {
-		return exported(report.CSV(&j.run().Answer), nil)
+		player := j.stage().player
+		player.Zoom(j.Stage.Zoom)
+		return exported(player.CSV(j.alive), nil)
 	}
-	ctx, scenario := j.load(j.Settings, j.Options)
-	a, invalid := j.ask(ctx, scenario, answer.Partition{Events: exportedEvents})
+	ctx, today, tried := j.scenarios()
+	var q answer.Question = answer.Partition{Events: exportedEvents}
+	if len(view.Tried(j.Options)) > 0 {
+		q = answer.Compare{With: tried}
+	}
+	a, invalid := j.ask(ctx, today, q)
 	if invalid != nil {
 		return exported(invalid.JSON())
 	}

@@ -74,7 +74,7 @@ func TestIdleLogKeepsItsSizeUntilARuleDeletesIt(t *testing.T) {
 		for _, address := range regexp.MustCompile(`example\.com/#\S+`).FindAllString(figure, -1) {
 			assert.Contains(t, address, "partition.size=", fragment)
 		}
-		assert.Equal(t, kept < size, strings.Contains(figure, "The change deletes records."), "%s: %s", fragment, figure)
+		assert.Equal(t, kept < size, strings.Contains(figure, "The change deletes records"), "%s: %s", fragment, figure)
 	}
 }
 
@@ -101,6 +101,6 @@ func TestSharedFigureWarnsOfALoss(t *testing.T) {
 		figure := p.sharedFigure()
 		assert.Equal(t, warnings, strings.Contains(p.topOfTry(), "The change deletes records"), p.topOfTry())
 		assert.Equal(t, warnings, strings.Contains(figure.Markdown, "The change deletes records"), figure.Markdown)
-		assert.NotContains(t, figure.Alt, "deletes records", "today's picture")
+		assert.Equal(t, warnings, strings.Contains(figure.Alt, "The change deletes records. Today:"), figure.Alt)
 	}
 }

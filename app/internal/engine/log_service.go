@@ -76,10 +76,9 @@ func (j *job) sharedEdition() view.Pairs {
 	if len(view.Tried(j.Options)) == 0 || !view.InstanceOf(j.Options).Service.Cleans {
 		return nil
 	}
-	ctx, today, tried := j.scenarios()
-	compared, invalid := j.ask(ctx, today, answer.Compare{With: tried})
-	if invalid != nil {
-		return nil // the brief reports it
+	compared := j.comparison()
+	if compared == nil {
+		return nil
 	}
 	for _, assumed := range compared.Assumed {
 		if assumed.Key == "edition" {

@@ -32,6 +32,17 @@ type Layout struct {
 	IsExample bool         // the headline says that it is about an example
 	Top, Rest []any
 	Form      Node
+	Pictures  []Picture // the charts on screen, for the Export menu
+}
+
+// Picture is a chart that can be downloaded.
+type Picture struct {
+	Title  string
+	Chart  view.Chart // empty if the worker draws it on request
+	Answer string     // replaces the view's headline in the caption
+	Note   string     // follows that
+	// Rows is the request for the CSV of a partition's chart, and otherwise nil.
+	Rows *view.Request
 }
 
 // Event is a click on a button, or a change or key press in a field.

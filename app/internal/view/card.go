@@ -16,7 +16,11 @@ const (
 	CardEdits  = "edits"  // their values by name, as a link
 	// CardDefaultFields has any value. It makes a plan's card without [CardFields] choose them itself.
 	CardDefaultFields = "default.fields"
+	CardSide          = "side" // TodaySide or TrySide: the one picture to return of a change that is tried
 )
+
+// The values of [CardSide].
+const TodaySide, TrySide = "today", "try"
 
 // CardFixesPanel has up to one fix for each field, whose name is its Key. Its request is that of [CardPanel].
 var CardFixesPanel = Panel[[]Action]{Name: "card-fixes", Background: true}

@@ -9,7 +9,7 @@ import (
 
 // Panels of the Export menu. The request has all options of the link.
 var (
-	DataPanel   = Panel[Export]{Name: "export-data"}   // Item is ExportCSV or ExportJSON
+	DataPanel   = Panel[Export]{Name: "export-data"}   // Item is ExportJSON, or ExportCSV in a request for [LogPanel]
 	ConfigPanel = Panel[Export]{Name: "export-config"} // Item is a format of package export, or ExportMoves
 
 	WhatIfExportPanel = Panel[Export]{Name: "export-what-ifs"} // for a request of the running cluster
@@ -68,8 +68,8 @@ type Undo struct {
 
 // Functions of package export that only format their arguments.
 var (
-	Picture = export.Picture
-	Stack   = export.Stack
+	Picture    = export.Picture
+	DisksChart = export.Disks
 )
 
 // IsScript reports whether an export is a file to save and run, and not commands to paste.

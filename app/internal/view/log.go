@@ -43,6 +43,7 @@ type Log struct {
 	Title        string
 	History      Chart
 	Marks        string // SVG elements for the cursor's track
+	ChangeMark   string // SVG elements for a History without the cursor
 	Instance     *Chart `json:",omitempty"` // the disk of a service that deletes by disk usage
 
 	Today []Figure

@@ -23,6 +23,11 @@ func HasSize(settings Pairs) bool { return len(settings.Only(SizeKeys...)) > 0 }
 // HasVolume reports whether a topic's settings say how much data it has: a throughput, or a measured size.
 func HasVolume(settings Pairs) bool { return HasThroughput(settings) || HasSize(settings) }
 
+// AsksOnlyAboutMetadata is [answer.AsksOnlyAboutMetadata] for a topic's settings.
+func AsksOnlyAboutMetadata(settings Pairs) bool {
+	return answer.AsksOnlyAboutMetadata(link.Input(settings))
+}
+
 // MeasuredPanel has the throughput that the main topic's measured size implies, in both scopes. It is empty if there is none.
 var MeasuredPanel = Panel[Pairs]{Name: "measured", Batched: true}
 

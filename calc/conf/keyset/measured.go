@@ -24,6 +24,8 @@ var (
 	NotOfThePast = union(throughput, NoSinglePace, Measurement, hardware, counts, defaultCounts, Set{"skew", "topic.name", "topic.keys", "topic.peak"})
 	// CompactedContent decides how much is left of a log after compaction.
 	CompactedContent = keyCounts.with("record.value")
+	// BesideMetadata asks more about a tiered topic than whether its metadata lasts.
+	BesideMetadata = MeasuredLog.with("disk", "steps")
 	// NeedsUnit has the settings whose small numbers would mean milliseconds or bytes.
 	NeedsUnit = union(Set{"retention.ms", "local.retention.ms", "disk"}, Measurement)
 )

@@ -21,12 +21,11 @@ func TestTheCSVAndThePictureAreThoseOfTheCommand(t *testing.T) {
 	const growth = "brokers=3 disk=2000GiB disk.used=50% disk.growth=1GiB/day"
 	run := figureCLI(t)
 	for name, line := range map[string]string{
-		"plan":      "cluster throughput=10MB/s partitions=12 replicas=3 brokers=3 retention=1d disk=2TB",
-		"growth":    "cluster " + growth,
-		"change":    "compare " + growth + " retention=7d --with retention=4d",
-		"service":   "cluster --service amazon-msk " + growth,
-		"check":     "check --service amazon-msk " + growth,
-		"partition": "simulate produce=1MB/s retention=1d",
+		"plan":    "cluster throughput=10MB/s partitions=12 replicas=3 brokers=3 retention=1d disk=2TB",
+		"growth":  "cluster " + growth,
+		"change":  "compare " + growth + " retention=7d --with retention=4d",
+		"service": "cluster --service amazon-msk " + growth,
+		"check":   "check --service amazon-msk " + growth,
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := visit(t, linkInCard.FindString(run("render "+line+" --format md --image a.svg")))
@@ -40,10 +39,30 @@ func TestTheCSVAndThePictureAreThoseOfTheCommand(t *testing.T) {
 			p.click("#export")
 			assertSameRows(t, run(strings.Replace(line, "check ", "cluster ", 1)+" --format csv"), p.export("#export-csv"))
 			picture := p.export("#export-svg-0")
-			assert.Regexp(t, "<title>(The fullest disk over time|Disk usage per partition)</title>", picture)
-			assert.Equal(t, name != "plan" && name != "partition", strings.Contains(picture, "Today 50"), "it starts at today's usage")
+			if name == "plan" { // the screen has the disks, and its details have the curve
+				assert.Contains(t, picture, "<title>Each disk</title>")
+				picture = p.export("#export-svg-1")
+			}
+			assert.Contains(t, picture, "<title>The fullest disk over time</title>")
+			assert.Equal(t, name != "plan", strings.Contains(picture, "Today 50"), "it starts at today's usage")
 		})
 	}
+}
+
+func TestThePartitionsDownloadsAreTheChartOnScreen(t *testing.T) {
+	detail(t)
+	p := visit(t, "#v=1&produce=100kB/s&retention.ms=6h&segment.bytes=256MiB&try=retention.ms%3D3h")
+	p.waitIdle()
+	p.run(recordExports)
+	p.click("#export")
+	picture := p.export("#export-svg-0")
+	assert.Contains(t, picture, eval[string](p, `$("#log-chart .stretched .try-curve").getAttribute("d")`))
+	assert.Regexp(t, `The change deletes records.*Try: retention\.ms=3h`, picture)
+
+	rows, err := csv.NewReader(strings.NewReader(p.export("#export-csv"))).ReadAll()
+	require.NoError(t, err)
+	assert.Contains(t, rows[0], "try_allocated_high")
+	assert.Equal(t, eval[string](p, `$("#log-at").max`), rows[len(rows)-1][1])
 }
 
 // assertSameRows compares two CSV files. Their numbers may differ by half a percent.

@@ -20,7 +20,8 @@ func Picture(id string, c *view.Card) ui.Node {
 
 // Card is the live card: the static card's picture, with up to three fields in its last row.
 type Card struct {
-	shown *view.Card // the last card without problems
+	shown  *view.Card // the last card without problems
+	hasRow bool       // [Card.RenderLog] has drawn it
 
 	edits, valid view.Pairs   // of the chosen fields: as typed, and those of shown
 	authored     view.Request // that the edits belong to
@@ -100,13 +101,21 @@ func cardFields(p *ui.Page, metadata bool) ui.Node {
 	return ui.El("div.card-fields", ui.Each(keys, func(key string) ui.Node { return cardField(p, key) }), OpenLink(p))
 }
 
-// LogCard draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer.
-func LogCard(p *ui.Page, parts Parts) any {
+// RenderLog draws the live card of the row of segment files. Like [Card.Render], it has no height until the first answer. If the
+// static card has the disk of an instance in place of the row, it draws that card.
+func (c *Card) RenderLog(p *ui.Page, parts Parts) any {
 	row := parts.Part(p, link.PartLog)
-	hasAnswer := p.Store.Shown(view.FramePanel).Data != nil
+	frame, log := p.Store.Shown(view.FramePanel).Data, p.Store.Shown(view.LogPanel).Data
+	hasAnswer := frame != nil && log != nil
 	if !hasAnswer && (p.Store.Busy() || !app.IsClient) {
 		return nil
 	}
+	if hasAnswer && log.Instance != nil && frame.Parts[view.PartToday] == "" {
+		if picture := c.Render(p); picture != nil || !c.hasRow { // the fields must stay while a reader types
+			return picture
+		}
+	}
+	c.hasRow = true
 	problems := slices.DeleteFunc(p.Store.Notices(), func(n view.Notice) bool { return n.Level != view.Error && n.Level != view.Progress })
 	for i := range problems {
 		problems[i].Actions = p.Usable(problems[i].Actions)

@@ -39,7 +39,7 @@ func isDropped(p *ui.Page, f view.CardField) bool {
 	return hasDefaultFields(p) && (p.Store.IsLocked(f.Key) || slices.ContainsFunc(sameInputs, locksIt))
 }
 
-// PlaysLog reports whether the page is the card of [LogCard]. With chosen fields, the log is a picture below its headline.
+// PlaysLog reports whether the page is the card of [Card.RenderLog]. With chosen fields, the log is a picture below its headline.
 func PlaysLog(p *ui.Page) bool {
 	return p.Embed != nil && p.Embed.Has(link.PartCard) && p.Embed.Has(link.PartLog) && chosenFields(p) == ""
 }

@@ -20,23 +20,20 @@ type content struct {
 
 	request      view.Request // for the export panels
 	formats      []view.Choice
-	pictures     []picture
-	dataNote     string // what the CSV holds; "" if there is none
-	lacksData    bool   // there is neither a CSV nor a JSON
+	pictures     []ui.Picture
+	rows         view.Request // for the CSV
+	dataNote     string       // what the CSV holds; "" if there is none
+	lacksJSON    bool
 	data, config view.Panel[view.Export]
 
 	link     store.SharedLink
 	result   *view.Result
-	inputs   view.Pairs // for the caption of a picture
-	markdown string     // the report, once the open menu has it
+	leading  *view.Result // what the headline shows
+	inputs   view.Pairs   // for the caption of a picture
+	tried    view.Pairs   // on a partition
+	markdown string       // the report, once the open menu has it
 
 	scan *view.ScanExport // the report and the card of a running cluster; nil in other views
-}
-
-type picture struct {
-	title  string
-	chart  view.Chart // empty if the worker draws it on request
-	answer string     // replaces the view's headline in the caption
 }
 
 var (
@@ -51,12 +48,13 @@ var (
 
 const invalidInput = "Correct the input first. The result on screen is not for the current input."
 
-// collect returns the content of the view that was just rendered. result may be nil.
-func collect(p *ui.Page, result *view.Result) *content {
-	shared := p.Store.SharedLink()
+// collect returns the content of the view that was just rendered.
+func collect(p *ui.Page, layout ui.Layout) *content {
+	result, shared := layout.Result, p.Store.SharedLink()
 	state := shared.With(link.At, "")
 	c := &content{
-		request: view.Request{Settings: p.Store.Valid, Options: state.Options.With(link.Try, p.Store.ValidTry())}, formats: configFormats, dataNote: "one partition",
+		request: view.Request{Settings: p.Store.Valid, Options: state.Options.With(link.Try, p.Store.ValidTry())}, formats: configFormats,
+		pictures: slices.Clone(layout.Pictures), leading: cmp.Or(layout.Leading, result),
 		link: shared, result: result, inputs: state.Entered(), stale: result == nil || shared.IsPending(), data: view.DataPanel, config: view.ConfigPanel,
 	}
 	switch p.Store.ViewName() {
@@ -66,16 +64,8 @@ func collect(p *ui.Page, result *view.Result) *content {
 	case link.SizingView, link.ServiceView, link.ClusterView:
 		c.addPlan(p)
 	default:
-		switch overruled := c.overruled(p); {
-		case overruled != nil: // the screen withholds the simulation of the partition too
-			c.addPicture("Disk usage of the instance", overruled.Instance)
-			c.lacksData = true
-		case p.Store.IsTiered() || p.Store.ViewName() == link.TieredView:
-			c.addTiered(p, state.Options)
-		default:
-			c.addPartition(p)
-		}
-		shown(c, p, view.LogPanel)
+		c.stale = c.stale || layout.Outdated
+		c.addPartition(p)
 	}
 	if shown(c, p, view.BriefPanel); !p.Store.IsValid() || p.Store.ShowsOneTopic() && len(p.Store.Tried()) > 0 && p.Store.ValidTry() == "" {
 		c.blocked = invalidInput
@@ -92,65 +82,28 @@ func shown[T any](c *content, p *ui.Page, panel view.Panel[T]) *T {
 	return cmp.Or(r.Data, new(T))
 }
 
-// needed is like [shown], but requests a panel that is in a closed fold.
-func needed[T any](c *content, p *ui.Page, panel view.Panel[T], r view.Request) *T {
-	if onScreen := p.Store.Shown(panel); onScreen.Data == nil && !onScreen.Stale {
-		p.Store.Use(panel, r)
-	}
-	return shown(c, p, panel)
-}
-
 func (c *content) addPicture(title string, chart view.Chart) {
 	if chart.Height > 0 {
-		c.pictures = append(c.pictures, picture{title: title, chart: chart})
+		c.pictures = append(c.pictures, ui.Picture{Title: title, Chart: chart})
 	}
 }
 
-// join joins the texts that are not empty.
-func join(texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), ", ")
-}
-
-func (c *content) addTimeline(title string, t *view.Timeline, s *view.Segments) {
-	c.addPicture(title, t.Detail)
-	c.addPicture("Whole simulation", t.Overview)
-	switch {
-	case s.Chart.Height == 0:
-	case s.Axis.Height == 0: // the segments share the axis of the chart above them
-		c.addPicture("Segments", view.Stack(t.Detail, s.Chart))
-	default:
-		c.addPicture("Segments", view.Stack(s.Chart, s.Axis))
-	}
-}
-
-// overruled returns the disk of a service that deletes segments before the simulation of the partition does, or nil.
-func (c *content) overruled(p *ui.Page) *view.Overruled {
-	if !view.InstanceOf(c.request.Options).Service.Cleans {
-		return nil
-	}
-	return needed(c, p, view.AnswerPanel, p.Store.Request(link.Baseline)).Overruled
-}
-
+// addPartition adds the data of the Partition tab. What the screen withholds as untrue is not offered.
 func (c *content) addPartition(p *ui.Page) {
-	shown(c, p, view.AnswerPanel)
-	r := p.Store.RangeRequest(append([]string{link.Baseline}, link.ServiceKeys...)...)
-	c.addTimeline("Disk usage per partition", needed(c, p, view.ChartPanel, r), needed(c, p, view.SegmentsPanel, r))
-}
-
-func (c *content) addTiered(p *ui.Page, options view.Pairs) {
-	lanes, m := &view.Lanes{}, shown(c, p, view.MetadataPanel)
-	if r := p.Store.RangeRequest(); needed(c, p, view.TieredPanel, p.Store.Request()).Disabled == nil && !c.stale {
-		r.Orphans = m.Orphans
-		lanes = needed(c, p, view.LanesPanel, r)
+	log := shown(c, p, view.LogPanel)
+	isTryOverruled := log.Try != nil && log.Try.Instance != nil && log.Try.Figures == nil
+	c.lacksJSON = shown(c, p, view.AnswerPanel).Overruled != nil || isTryOverruled
+	c.tried = view.Tried(c.request.Options)
+	for _, picture := range c.pictures {
+		if picture.Rows != nil {
+			c.rows, c.dataNote = *picture.Rows, cmp.Or(ui.If(log.Illustration, "the illustration"), "one partition")
+		}
 	}
-	c.addTimeline("Local and remote usage", &lanes.Timeline, &lanes.Segments)
-	first := len(c.pictures)
-	c.addPicture("Metadata retention", m.Lifetimes)
-	c.addPicture("Orphaned data by restart time", m.Curve)
-	for i := first; i < len(c.pictures); i++ {
-		c.pictures[i].answer = m.Brief.Headline.String()
+	if p.Store.IsTiered() || p.Store.ViewName() == link.TieredView {
+		shown(c, p, view.MetadataPanel)
+		c.inputs = append(c.inputs, c.request.Options.Only(link.MoreTopics, link.TieredTopics)...)
 	}
-	c.inputs = append(c.inputs, options.Only(link.MoreTopics, link.TieredTopics)...)
+	c.inputs = append(c.inputs, c.request.Options.Only(link.InstanceKeys...).Without(link.ServiceTopics)...)
 }
 
 func (c *content) addPlan(p *ui.Page) {
@@ -160,7 +113,7 @@ func (c *content) addPlan(p *ui.Page) {
 	if plan.Incomplete || c.result == nil && !p.Store.Busy() {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}
-	c.data, c.config = view.PlanExportPanel, view.PlanExportPanel
+	c.data, c.config, c.rows = view.PlanExportPanel, view.PlanExportPanel, c.request
 	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.Store.ViewName()]
 	if p.Store.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Store.Plan.Cluster) {
 		c.dataNote = "every log directory"
@@ -170,9 +123,6 @@ func (c *content) addPlan(p *ui.Page) {
 		c.inputs = slices.Concat(rows[0], cluster)
 	}
 	c.addCurve(plan)
-	if plan.Usage != nil {
-		c.addPicture(plan.Usage.Title, plan.Usage.Chart)
-	}
 	if len(p.Store.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
 	}
@@ -186,16 +136,10 @@ func (c *content) addPlan(p *ui.Page) {
 	}
 }
 
-// addCurve adds the fullest disk of a plan over time, if its sizes are known.
+// addCurve adds the fullest disk over time, which the details of a plan have if its sizes are known and its picture has no such curve.
 func (c *content) addCurve(plan *view.Plan) {
-	const title = "The fullest disk over time"
-	switch course := plan.Course; {
-	case course != nil && course.Scanned != nil:
-		c.addPicture(title, *course.Scanned)
-	case course != nil:
-		c.addPicture(title, course.Charts[len(course.Charts)-1])
-	case len(plan.Cases) > 0 && plan.Cases[0].Figure != "" && view.HasBrokerDisks(c.request.Plan.Cluster):
-		c.pictures = append(c.pictures, picture{title: title})
+	if plan.Course == nil && len(plan.Cases) > 0 && plan.Cases[0].Chart == nil && plan.Cases[0].Figure != "" && view.HasBrokerDisks(c.request.Plan.Cluster) {
+		c.pictures = append(c.pictures, ui.Picture{Title: "The fullest disk over time"})
 	}
 }
 
@@ -212,7 +156,7 @@ func (c *content) addRunning(p *ui.Page) {
 	default:
 		c.addPicture(fmt.Sprintf("%s over time", running.Data.Selected), running.Data.Chart)
 		if tried := running.Data.Tried; tried != nil && len(tried.Loss) > 0 && len(c.pictures) > 0 {
-			c.pictures[0].answer = fmt.Sprintf("%s. %s", running.Data.Headline, view.DeletesRecords)
+			c.pictures[0].Answer = fmt.Sprintf("%s. %s", running.Data.Headline, view.DeletesRecords)
 		}
 		if tried := running.Data.Tried; tried != nil && tried.HasCommands {
 			c.formats, c.config = whatIfFormats, view.WhatIfExportPanel
@@ -228,23 +172,27 @@ func (c *content) addRunning(p *ui.Page) {
 func theme() string { return cmp.Or(ui.If(browser.IsDark(), "dark"), "light") }
 
 // caption returns the paragraphs that let a picture stand alone.
-func (c *content) caption(of picture, version string) []string {
-	var inputs, assumed []string
-	for _, p := range c.inputs {
-		inputs = append(inputs, p.Key+"="+p.Value)
+func (c *content) caption(of ui.Picture, version string) []string {
+	caption := []string{cmp.Or(of.Answer, c.leading.Headline.String())}
+	if of.Answer == "" && c.leading.HasReading && len(c.leading.Causes) > 0 { // it has the conditions that the headline lacks
+		caption = append(caption, c.leading.Causes[0].String())
 	}
+	caption = append(caption, of.Note)
+	var assumed view.Pairs
 	for _, a := range c.result.Assumptions {
-		assumed = append(assumed, a.Key+"="+a.Value)
+		assumed = append(assumed, view.Pair{Key: a.Key, Value: a.Value})
 	}
-	caption := []string{cmp.Or(of.answer, c.result.Headline.String())}
-	if of.answer == "" && c.result.HasReading && len(c.result.Causes) > 0 { // it has the conditions that the headline lacks
-		caption = append(caption, c.result.Causes[0].String())
+	list := func(format string, pairs view.Pairs) {
+		var texts []string
+		for _, p := range pairs {
+			texts = append(texts, p.Key+"="+p.Value)
+		}
+		if texts != nil {
+			caption = append(caption, fmt.Sprintf(format, strings.Join(texts, ", ")))
+		}
 	}
-	if inputs != nil {
-		caption = append(caption, fmt.Sprintf("Inputs: %s", join(inputs...)))
-	}
-	if assumed != nil {
-		caption = append(caption, fmt.Sprintf("Assumed: %s", join(assumed...)))
-	}
+	list("Inputs: %s", c.inputs)
+	list("Try: %s", c.tried)
+	list("Assumed: %s", assumed)
 	return append(caption, fmt.Sprintf("Simulated by Partsize for Apache Kafka %s.", version))
 }

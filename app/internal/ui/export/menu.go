@@ -20,8 +20,10 @@ const (
 	actReport     = "export-report"
 	actPrint      = "export-print"
 	actPicture    = "export-picture" // Key is the picture's index, and Value the file extension
-	actCard       = "export-card"    // Value is the file extension
+	actCard       = "export-card"    // Key is todaysCard or triedCard, and Value the file extension
 	actData       = "export-data"    // Value is the item of view.DataPanel
+
+	todaysCard, triedCard = "card", "card-try"
 )
 
 // Menu is the Export menu and its dialog.
@@ -38,11 +40,10 @@ type Menu struct {
 }
 
 // Render draws the menu's button, the menu and the dialog. Call it after the view has been rendered.
-// result is the view's, and may be nil.
-func (m *Menu) Render(p *ui.Page, result *view.Result) []any {
+func (m *Menu) Render(p *ui.Page, layout ui.Layout) []any {
 	var items any
 	if p.IsOpen(menuID) || p.IsOpen(dialogID) {
-		m.content = collect(p, result)
+		m.content = collect(p, layout)
 	} else {
 		m.content, m.status = nil, ""
 	}
@@ -94,10 +95,13 @@ func (m *Menu) items(p *ui.Page) []any {
 		pictures = append(pictures, ui.El("li.picture", ui.El("span", title), button("SVG"), button("PNG"))) //text:no
 	}
 	if c.request.FilesID == 0 || c.scan != nil { // the card of a planned cluster shows only what a link can hold
-		addPicture("Summary card", actCard, "card")
+		addPicture(cmp.Or(ui.If(len(c.tried) > 0, "Summary card: Today"), "Summary card"), actCard, todaysCard)
+	}
+	if len(c.tried) > 0 {
+		addPicture("Summary card: Try", actCard, triedCard)
 	}
 	for i, picture := range c.pictures {
-		addPicture(picture.title, actPicture, ui.Int(i))
+		addPicture(picture.Title, actPicture, ui.Int(i))
 	}
 	hints := map[string]string{
 		view.ExportCommand: "--alter", view.ExportStrimzi: "KafkaTopic", view.ExportTerraform: "kafka_topic", view.ExportMoves: "reassignment JSON",
@@ -120,9 +124,9 @@ func (m *Menu) items(p *ui.Page) []any {
 			entry("report", "Download Markdown", "", actReport, "", lacksReport),
 			entry("print", "Print…", "", actPrint, "", lacksReport)),
 		ui.When(pictures != nil, group("charts", "Charts", pictures)),
-		ui.When(!c.lacksData, group("data", "Data",
-			ui.When(c.scan == nil && c.dataNote != "", item("csv", "Download CSV", c.dataNote, actData, view.ExportCSV)),
-			item("json", "Download JSON", "", actData, view.ExportJSON))),
+		ui.When(c.dataNote != "" || !c.lacksJSON, group("data", "Data",
+			ui.When(c.dataNote != "", item("csv", "Download CSV", c.dataNote, actData, view.ExportCSV)),
+			ui.When(!c.lacksJSON, item("json", "Download JSON", "", actData, view.ExportJSON)))),
 	}
 }
 
@@ -173,13 +177,20 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 			break
 		}
 		m.status = "Preparing the file…"
-		p.Store.Ask(view.CardPanel, p.Store.CardRequest(c.link, theme()), func(card *view.Card) {
+		r := p.Store.CardRequest(c.link, theme())
+		if len(c.tried) > 0 {
+			r.Options = r.Options.With(view.CardSide, cmp.Or(ui.If(e.Key == triedCard, view.TrySide), view.TodaySide))
+		}
+		p.Store.Ask(view.CardPanel, r, func(card *view.Card) {
 			if m.status = strings.Join(card.Problems, " "); m.status == "" {
-				m.savePicture(p, "card", e.Value, card.SVG)
+				m.savePicture(p, e.Key, e.Value, card.SVG)
 			}
 		})
 	case actData:
 		r := c.request
+		if e.Value == view.ExportCSV {
+			r = c.rows
+		}
 		r.Item, m.status = e.Value, "Preparing the file…"
 		if c.scan != nil {
 			p.Store.Ask(view.ScanExportPanel, r, func(scan *view.ScanExport) { m.download(p, "data."+r.Item, scan.Text) })
@@ -216,10 +227,10 @@ func (m *Menu) saveChart(p *ui.Page, i int, extension string) {
 	of := c.pictures[i]
 	caption := c.caption(of, p.Store.KafkaVersion())
 	save := func(chart view.Chart) {
-		m.savePicture(p, "chart-"+ui.Int(i+1), extension, view.Picture(chart, of.title, caption, browser.IsDark()))
+		m.savePicture(p, "chart-"+ui.Int(i+1), extension, view.Picture(chart, of.Title, caption, browser.IsDark()))
 	}
-	if of.chart.Height > 0 {
-		save(of.chart)
+	if of.Chart.Height > 0 {
+		save(of.Chart)
 		return
 	}
 	r := c.request

@@ -25,7 +25,7 @@ func reportDay() view.Pair {
 // Report returns the view that was just rendered as Markdown, and as a card if it is a running cluster. If there is no
 // current result, blocked says why.
 func Report(p *ui.Page, result *view.Result) (report string, card *view.Card, blocked string) {
-	c := collect(p, result)
+	c := collect(p, ui.Layout{Result: result})
 	if report, blocked = c.report(p); blocked == "" && c.scan != nil {
 		card = &c.scan.Card
 	}

@@ -49,7 +49,7 @@ func (v *View) figure(p *ui.Page, result store.Result[view.Log], offers any) ui.
 		return ui.El("section.to-come", ui.Attrs{"aria-busy", "true"})
 	}
 	note := ui.Text("p.cap#log-note", log.Note)
-	if v.player.frame.Parts[view.PartToday] == "" {
+	if !v.player.hasRow() {
 		return v.withoutLog(p, log.Note, offers)
 	}
 	var head, tried, history any
@@ -242,6 +242,10 @@ func (v *View) logPart(p *ui.Page, height int) any {
 	if p.Store.ValidTry() != "" && p.Embed.Has(link.PartForm) { // the log alone has a frame without room for it
 		tried = offers(p, nil, false)
 	}
+	figure := any(v.figure(p, log, tried))
+	if log.Data.Instance != nil && !v.player.hasRow() {
+		figure = instance(p, log, tried)
+	}
 	return ui.El("div.embedded-log", ui.Attrs{"class", ui.If(stale || !p.Store.IsValid(), "old")},
-		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", result.Status}, ui.El("p.title", ui.Icon(result.Level), result.Headline)), v.figure(p, log, tried))
+		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", result.Status}, ui.El("p.title", ui.Icon(result.Level), result.Headline)), figure)
 }

@@ -1,6 +1,8 @@
 package partition
 
 import (
+	"slices"
+
 	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/ui/tiered"
@@ -9,44 +11,60 @@ import (
 
 // This file chooses the pictures of the tab. A figure that explains the headline precedes the log.
 
-// pictures draws the log with the disk of an instance, or with figure, which is the [lifetimes] or nil.
-func (v *View) pictures(p *ui.Page, log store.Result[view.Log], figure, offers any) any {
-	if log.Data != nil && log.Data.Instance != nil && v.player.frame.Parts[view.PartToday] == "" {
-		return []any{instance(p, log, offers), nil}
+// pictures draws the log with the disk of an instance, or with the lifetimes, which may be nil. It also returns the charts among them.
+func (v *View) pictures(p *ui.Page, log store.Result[view.Log], lives *lifetimes, offers any) (drawn any, charts []ui.Picture) {
+	charts = slices.Concat(instanceCharts(p, log.Data), metadataCharts(p, lives))
+	withLog := slices.Concat(v.historyChart(log.Data), charts)
+	if log.Data != nil && log.Data.Instance != nil && !v.player.hasRow() {
+		return []any{instance(p, log, offers), nil}, charts
 	}
-	if figure == nil {
-		return []any{instance(p, log, nil), v.figure(p, log, offers)}
+	if lives == nil {
+		return []any{instance(p, log, nil), v.figure(p, log, offers)}, withLog
 	}
 	if p.Store.Settings.IsSet("restart.all") && view.HasVolume(p.Store.Valid) { // as in a card, the question is what that restart orphans
-		return []any{nil, v.figure(p, log, offers), figure}
+		return []any{nil, v.figure(p, log, offers), lives.draw(p)}, withLog
 	}
 	// The lifetimes need no throughput, so an illustration appears only to show a change or a chosen moment.
 	hasMoment := p.Store.ValidTry() != "" || p.Store.Cursor != view.AutoCursor || p.Store.Settings.IsSet("steps") || p.Store.Settings.IsSet("restart.all")
 	if log.Data != nil && log.Data.Illustration && !hasMoment {
-		return []any{figure, v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}
+		return []any{lives.draw(p), v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}, charts
 	}
-	return []any{figure, v.figure(p, log, offers)}
+	return []any{lives.draw(p), v.figure(p, log, offers)}, withLog
 }
 
-// lifetimes draws how long remote data and its metadata are kept. It returns nil unless that was asked, or is a risk.
-func lifetimes(p *ui.Page) any {
+// lifetimes is the check of the metadata whose chart is shown.
+type lifetimes struct {
+	check   store.Result[view.Metadata]
+	isTried bool
+}
+
+// lifetimesOf chooses the chart of how long remote data and its metadata are kept. It returns nil unless that was asked, or is a risk.
+func lifetimesOf(p *ui.Page) *lifetimes {
 	if !p.Store.IsTiered() {
 		return nil
 	}
-	check, side := tiered.Metadata(p), ui.El("b.pill.today", "Today")
+	check, isTried := tiered.Metadata(p), false
 	if p.Store.ValidTry() != "" && check.Data != nil {
 		// As in the headline, a fix does not replace today's risk.
 		tried := triedMetadata(p)
 		if m := tried.Data; m != nil && m.Lifetimes.Height > 0 && (m.Brief.Level == view.Error || check.Data.Brief.Level != view.Error) {
-			check, side = tried, ui.El("b.pill", "Try")
+			check, isTried = tried, true
 		}
 	}
 	m := check.Data
 	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Store.Settings.IsSet(view.MetadataRetention) {
 		return nil
 	}
-	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(check.Stale || !p.Store.IsValid(), "outdated-part")},
-		ui.El("div.lane-head", ui.El("p", side, "One segment, in the worst case")), ui.Chart(m.Lifetimes))
+	return &lifetimes{check, isTried}
+}
+
+func (l *lifetimes) draw(p *ui.Page) ui.Node {
+	side := ui.El("b.pill.today", "Today")
+	if l.isTried {
+		side = ui.El("b.pill", "Try")
+	}
+	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(l.check.Stale || !p.Store.IsValid(), "outdated-part")},
+		ui.El("div.lane-head", ui.El("p", side, "One segment, in the worst case")), ui.Chart(l.check.Data.Lifetimes))
 }
 
 // instance draws the disk of a service that deletes by disk usage, or returns nil. offers is nil if a log follows, which has them.
@@ -56,7 +74,7 @@ func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
 		return nil
 	}
 	var tried, loss any
-	if log.Try != nil && log.Try.Instance != nil && p.Store.ValidTry() != "" {
+	if triesInstance(p, log) {
 		tried = ui.El("div#instance-try", ui.Chart(*log.Try.Instance))
 		loss = caution(log.Try)
 	}
@@ -66,4 +84,8 @@ func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
 		ui.When(tried != nil || offers != nil,
 			ui.El("div.lane-head.tried", ui.El("p", ui.Attrs{"id", ui.If(offers != nil, "offers")}, ui.El("b.pill", "Try"), offers), loss)),
 		tried)
+}
+
+func triesInstance(p *ui.Page, log *view.Log) bool {
+	return log.Try != nil && log.Try.Instance != nil && p.Store.ValidTry() != ""
 }

@@ -53,6 +53,16 @@ func (y *player) request() view.Request {
 	return y.page.Store.WithScannedLog(r)
 }
 
+// logRequest returns the request for what is the same at any cursor and width.
+func (y *player) logRequest() view.Request {
+	r := y.request()
+	r.Stage = view.Stage{Zoom: y.stage.Zoom}
+	return r
+}
+
+// hasRow reports whether the input describes a log to draw.
+func (y *player) hasRow() bool { return y.frame != nil && y.frame.Parts[view.PartToday] != "" }
+
 // use requests the row for the current render. The result has no data until there is a frame too.
 func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if y.page = p; y.visit != p.Visits { // another link was opened
@@ -64,11 +74,9 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if y.frame != nil { // the first frame has every width, as in the prerendered page
 		y.measure()
 	}
-	r := y.request()
-	r.Stage = view.Stage{Zoom: y.stage.Zoom}
-	log := p.Store.Use(view.LogPanel, r)
+	log := p.Store.Use(view.LogPanel, y.logRequest())
 
-	r = y.request()
+	r := y.request()
 	r.Cursor, r.Range, r.Options = p.Store.Cursor, p.Store.Range, append(r.Options, p.Store.Options.Only(link.Record)...)
 	frame := p.Store.Use(view.FramePanel, r)
 	p.Store.BeforeRender(view.FramePanel, r, y.arrive)

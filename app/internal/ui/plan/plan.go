@@ -92,6 +92,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	layout := ui.Layout{Top: []any{questions, v.headlineSection(), v.picture(), v.fixes()}, Form: form, Rest: []any{breakdown, v.folds()}}
 	if v.problems == nil && v.answer.Headline != nil {
 		layout.Result, layout.Outdated, layout.IsExample = &v.answer.Result, v.outdated, v.answersExample()
+		layout.Pictures = v.downloads()
 	}
 	return layout
 }

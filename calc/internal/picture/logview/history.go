@@ -309,8 +309,8 @@ func (h *History) Cursor(r *Row) string {
 	if !r.log.source.Stored { // all of its chart is later
 		c.element("rect.later", "x", x, "width", share(1-h.x(r.At)), "height", number(plotHeight+1))
 	}
-	if h.change > 0 && h.change != r.At {
-		h.markChange(&c)
+	if h.change != r.At {
+		c.WriteString(h.ChangeMark())
 	}
 	c.element("line.cursor", "x1", x, "x2", x, "y1", "-6", "y2", number(plotHeight))
 	c.element("circle.cursor-dot", "cx", x, "cy", number(h.y(value)), "r", "4.5")
@@ -318,8 +318,12 @@ func (h *History) Cursor(r *Row) string {
 	return c.String()
 }
 
-// markChange draws the moment of the change, with its name above the plot.
-func (h *History) markChange(c *canvas) {
+// ChangeMark draws the moment of the change, with its name above the plot. It returns "" if that is not marked.
+func (h *History) ChangeMark() string {
+	if h.change == 0 {
+		return ""
+	}
+	var c canvas
 	c.open("svg", "x", share(h.x(h.change)), "overflow", "visible")
 	c.path("retention-line", from(0, -16).down(plotHeight))
 	if h.x(h.change) > .25 {
@@ -328,4 +332,5 @@ func (h *History) markChange(c *canvas) {
 		c.text("", 6, -1, start, "*Change*")
 	}
 	c.close("svg")
+	return c.String()
 }
