@@ -90,7 +90,7 @@ func TestAChangeHasOneVerdictOnSegmentsWithoutAnySize(t *testing.T) {
 			kafkaTopic(brokers, 3, retention),
 		}[seed%3]
 		// Each replica can keep a segment of 1 GiB past its retention.
-		share := oneOfThese(r, 0.2, 0.5, 0.95, 2)
+		share := []float64{0.04, 0.2, 0.5, 0.95, 2}[seed%5]
 		disk := float64(3*partitions/brokers) / share
 		args := []string{
 			"compare", writtenFile(t, "orders.yaml", kafkaTopic(partitions, 3, retention)), "--before", writtenFile(t, "orders.yaml", old),
@@ -102,7 +102,9 @@ func TestAChangeHasOneVerdictOnSegmentsWithoutAnySize(t *testing.T) {
 		about := fmt.Sprintf("%s%s: %s", old, args[4:], got.Brief.Headline)
 		fits := sized.Brief.Status == answer.StatusOK
 		assert.Equal(t, share < 0.8, fits, about)
-		assert.Equal(t, map[bool]string{true: answer.StatusOK, false: answer.StatusUnknown}[fits], got.Brief.Status, about)
+		status := map[bool]string{true: answer.StatusOK, false: answer.StatusUnknown}
+		assert.Equal(t, status[share < 0.05], got.Brief.Status, "the disks may be close to their limit: %s", about)
+		assert.Equal(t, fits, judge(t, append(args, "disk.used=10%")...).Brief.Status == answer.StatusOK, "on disks with room: %s", about)
 		seen[fits] = true
 	}
 	assert.Len(t, seen, 2)

@@ -108,7 +108,7 @@ func TestGrowthThatNoFigureShows(t *testing.T) {
 	checkUsage(t, []testCase{
 		{"a limit replaces compaction", onDisks(topic("«" + compact + "|" + limit(150) + "»")), "fails, exceeded; 0 → 150"},
 		{"no compaction within a loose limit", onDisks(topic("cleanup.policy: '«compact,|»delete'", limit(150))), "unknown; 150 → 150"},
-		{"a few compacted partitions", onDisks(pr.Topic("a", "«1|10»", 3, compact), limited), "ok; 10 → 10"},
+		{"a few compacted partitions", onDisks(pr.Topic("a", "«1|6»", 3, compact), limited), "ok; 10 → 10"},
 		{"many compacted partitions", onDisks(pr.Topic("a", "«1|100»", 3, compact), limited), "unknown; 10 → 10"},
 		{"a longer local default", brokers("log.local." + longer), "unknown; 0 → 0"},
 		{"a shorter local default", brokers("log.local." + shorter), "ok; 0 → 0"},

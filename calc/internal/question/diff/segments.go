@@ -70,6 +70,10 @@ func (r *Result) segmentsFinding() string {
 	return fmt.Sprintf("More or larger segments can take the fullest disk up to %s.", format.Share(most.Peak, most.Size))
 }
 
+// minorShare is the part of a log directory, 5 %, that segments may add to a usage that is unknown. It is a quarter of the space that
+// the usual limit reserves, and covers a few dozen more partitions on a disk of 1 TB.
+const minorShare = 20
+
 // segmentsMayPassLimit reports whether those of all topics can take a log directory above the usage limit.
 func (r *Result) segmentsMayPassLimit() bool {
 	d := r.Disk
@@ -83,6 +87,9 @@ func (r *Result) segmentsMayPassLimit() bool {
 				smallest = min(smallest, dir.Size)
 			}
 		}
+	}
+	if !r.hasUsedSpace && len(d.uncounted) > 0 && added > smallest/minorShare {
+		return true
 	}
 	return d.above(Dir{Peak: intmath.Add(d.Fullest.Peak, added), Size: d.Fullest.Size}) || d.above(Dir{Peak: added, Size: smallest})
 }
