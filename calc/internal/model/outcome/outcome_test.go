@@ -62,3 +62,18 @@ func TestTheCauseOfAPeakBeforeAChange(t *testing.T) {
 		assert.Equal(t, want, simulate(t, "produce=1MB/s "+settings).SizeCauses()[0].Kind, settings)
 	}
 }
+
+func TestRemoteSegmentsOfAFixWithoutALimit(t *testing.T) {
+	var tiered core.Input
+	for _, p := range []core.Pair{{Key: "remote.storage.enable", Value: "true"}, {Key: "produce", Value: "1kB/s"}, {Key: "segment.ms", Value: "1d"}} {
+		require.NoError(t, tiered.Set(p.Key, p.Value))
+	}
+	for key, want := range map[string]string{
+		"retention.bytes": "170 remote segments instead of 7",
+		"retention.ms":    "8800 remote segments within a year instead of 7",
+	} {
+		var segments outcome.RemoteSegments
+		segments.Add(tiered, 1, []core.Pair{{Key: "segment.ms", Value: "1h"}, {Key: key, Value: "-1"}})
+		assert.Equal(t, want, segments.Clause(), key)
+	}
+}

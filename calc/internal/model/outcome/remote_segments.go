@@ -66,15 +66,16 @@ func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partit
 // withLimits returns a config with the segment and retention settings of a fix, whose values are valid.
 func withLimits(log sim.LogConfig, fix []core.Pair) sim.LogConfig {
 	for _, p := range fix {
+		alone, _ := p.Alone()
 		switch p.Key {
 		case conf.SegmentMs.String():
-			log.SegmentMs, _ = p.Amount(conf.SegmentMs)
+			log.SegmentMs = alone.Value(conf.SegmentMs)
 		case conf.SegmentBytes.String():
-			log.SegmentBytes, _ = p.Amount(conf.SegmentBytes)
+			log.SegmentBytes = alone.Value(conf.SegmentBytes)
 		case conf.RetentionMs.String():
-			log.RetentionMs, _ = p.Amount(conf.RetentionMs)
+			log.RetentionMs = alone.Value(conf.RetentionMs)
 		case conf.RetentionBytes.String():
-			log.RetentionBytes, _ = p.Amount(conf.RetentionBytes)
+			log.RetentionBytes = alone.Value(conf.RetentionBytes)
 		}
 	}
 	return log
