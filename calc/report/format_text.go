@@ -143,7 +143,7 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 		}
 		return units.Millis(n * synonym.Unit).Exact(), ""
 	}
-	switch n := row.Kind.Parse(text).(type) {
+	switch n := (core.Pair{Key: key, Value: text}).Parsed().(type) {
 	case units.Bytes:
 		if row.Kind == core.KindSize {
 			if n < 1000 {

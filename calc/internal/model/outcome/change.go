@@ -58,7 +58,7 @@ func parsed(row *core.Setting, text string) any {
 			text = "-1"
 		}
 	}
-	switch value := row.Kind.Parse(text).(type) {
+	switch value := (core.Pair{Key: row.Key, Value: text}).Parsed().(type) {
 	case nil:
 		return text
 	case units.Ratio:
