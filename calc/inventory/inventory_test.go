@@ -252,3 +252,9 @@ func TestVolumeKeepsItsDeclaredSize(t *testing.T) {
 		assert.Equal(t, want, inventory.Volume{Bytes: bytes}.String())
 	}
 }
+
+func TestAnOutputOfAPastedTextHasAName(t *testing.T) {
+	for file, want := range map[string]string{" (on kafka-1)": "Pasted text (on kafka-1):3: x", "a.txt (on kafka-1)": "a.txt (on kafka-1):3: x", "": "line 3: x"} {
+		assert.Equal(t, want, inventory.Place{File: file, Line: 3}.Prefix("x"))
+	}
+}

@@ -2,7 +2,6 @@ package view
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 	"strings"
 
@@ -18,8 +17,16 @@ const EachDisk = "each.disk"
 // longer paste is read as a file.
 const MaxText = 100_000
 
-// FileName returns the name of a file for reading. Pasted text has none.
-func FileName(f File) string { return cmp.Or(Clip(OriginalName(f)), "pasted text") }
+// FileName returns the name of a file for use within a sentence. The first pasted text has none.
+func FileName(f File) string {
+	if number, isPaste := strings.CutPrefix(OriginalName(f), FurtherPaste); isPaste || number == "" {
+		return "pasted text" + Clip(number)
+	}
+	return Clip(OriginalName(f))
+}
+
+// FurtherPaste is the name of a pasted text that cannot follow the first one.
+const FurtherPaste = "Pasted text"
 
 // OriginalName returns the name under which a file was added. A saved plan has each output of a file under a name that starts with it.
 //
