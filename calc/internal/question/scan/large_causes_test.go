@@ -3,6 +3,7 @@ package scan_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -144,6 +145,26 @@ func TestGuardsTheStepOfACausePrecedesALargerDisk(t *testing.T) {
 		assert.Equal(t, want.hasDiskSize, strings.Contains(oneLine(screen), "the disk to "), "%s: %s", name, screen)
 		assert.LessOrEqual(t, strings.Count(screen, "disk="), 1, "%s: %s", name, screen)
 		assert.NotContains(t, oneLine(screen), "Without a limit", name)
+	}
+}
+
+func TestGuardsNoSettingOfAScanShrinksADisk(t *testing.T) {
+	t.Parallel()
+	const used, small = 850e9, 1e12
+	for _, third := range []units.Bytes{small, 4e12} {
+		c := newCluster(3, 1, 0).withSteady(used)
+		for i, size := range []units.Bytes{small, small, third} {
+			c.Brokers[i].LogDirs[0].Total, c.Brokers[i].LogDirs[0].Usable = &size, new(size-used)
+		}
+		_, screen, r := c.lead(t)
+		assert.Contains(t, r.FirstStep.Text, "disks to 0.979 TiB", "the small disks need little more")
+		assert.Equal(t, third > small, strings.Contains(r.FirstStep.Text, "smaller"), screen)
+		assert.Equal(t, third == small, len(r.FirstStep.Settings) > 0, screen)
+		for _, setting := range regexp.MustCompile(`disk=(\S+)`).FindAllStringSubmatch(screen, -1) {
+			size, err := units.ParseBytes(setting[1])
+			require.NoError(t, err)
+			assert.GreaterOrEqual(t, size, third, screen)
+		}
 	}
 }
 

@@ -238,8 +238,8 @@ func (a *adviser) enlarge() *FirstStep {
 	if i := slices.IndexFunc(a.causes, func(c cause) bool { return c.id == RetentionBlocked && c.peak-c.today > a.need/2 }); i >= 0 {
 		step.Note = fmt.Sprintf("Most of that is needed only if retention stays blocked in %s, so check that first.", a.causes[i].topic.Name)
 	}
-	// disk=SIZE sets all disks, so it matches the text only if no disk needs more than the ones that are too small.
-	if ofSmall, ofAll := a.result.diskSizes(); ofSmall == ofAll && a.d.Replicas > 0 {
+	// disk=SIZE sets all disks, so it matches the text only if no disk needs more than the ones that are too small, or has more.
+	if ofSmall, ofAll := a.result.diskSizes(); ofSmall == max(ofAll, a.result.largestDisk()) && a.d.Replicas > 0 {
 		step.typed = a.result.diskFix()
 		step.Settings = []string{step.typed}
 	}
@@ -258,6 +258,9 @@ func (a *adviser) largerDisks() string {
 	}
 	if !slices.ContainsFunc(a.result.LogDirs, mayNeedIt) {
 		return fmt.Sprintf("the disk to %s", size)
+	}
+	if a.result.largestDisk() > a.result.Units.Up(bytes) {
+		return fmt.Sprintf("the smaller disks to %s", size)
 	}
 	return fmt.Sprintf("the disks to %s", size)
 }
@@ -332,12 +335,21 @@ func DiskSize(r *Result) units.Bytes {
 	return r.Units.Up(size)
 }
 
-// diskFix returns the setting that gives all disks a sufficient size. It is the sum of a broker's disks.
+// largestDisk returns the largest size that is known, or 0.
+func (r *Result) largestDisk() (size units.Bytes) {
+	for i := range r.LogDirs {
+		size = max(size, valueOf(r.LogDirs[i].Capacity))
+	}
+	return size
+}
+
+// diskFix returns the setting that gives all disks a sufficient size, and shrinks none. It is the sum of a broker's disks.
 func (r *Result) diskFix() string {
 	volumes := map[int32]units.Bytes{}
 	for _, v := range r.model.volumes {
 		volumes[v.dirs[0].Broker.ID]++
 	}
 	_, size := r.diskSizes()
+	size = max(size, r.largestDisk())
 	return "disk=" + r.Units.SettingUp(size*slices.Max(slices.Collect(maps.Values(volumes))))
 }
