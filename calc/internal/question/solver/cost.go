@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
 	"github.com/partsize/partsize/calc/provider"
@@ -30,36 +31,37 @@ type shownCost struct {
 }
 
 // addCost adds the monthly cost of the disks and of remote storage.
-func (s *solver) addCost(r *Solution, a *attempt) {
-	storage := fit.StorageOf(a.placement.Capacity(), a.workload.Workload)
-	storage.Brokers = a.brokers
+func (de *describer) addCost(r *Solution, a *search.Attempt) {
+	p := de.problem
+	storage := fit.StorageOf(a.Placement.Capacity(), a.Workload.Workload)
+	storage.Brokers = a.Brokers
 	if r.StorageBytes != nil { // the storage of a whole instance
 		storage.Disks, storage.Brokers = *r.StorageBytes, 0
-		if s.target == Disk {
-			storage.Disks = unitsOnSale(s.service.Limits, s.units).Up(storage.Disks)
+		if p.Target == Disk {
+			storage.Disks = unitsOnSale(p.Service.Limits, p.Units).Up(storage.Disks)
 		}
-	} else if s.service.Offer != nil && s.service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
-		storage.Disks, storage.Brokers = slices.Max(s.evaluate(a).Total()), 0
-	} else if s.ordersTotal() {
-		storage.Disks, _ = s.totalSize(a)
-	} else if total, err := units.ParseBytes(s.total); err == nil {
+	} else if p.Service.Offer != nil && p.Service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
+		storage.Disks, storage.Brokers = slices.Max(a.Evaluate().Total()), 0
+	} else if p.OrdersTotal() {
+		storage.Disks, _ = de.words.totalSize(a)
+	} else if total, err := units.ParseBytes(p.TotalStorage); err == nil {
 		storage.Disks = total
-	} else if s.target == Disk { // the placement has no disk sizes, because they are solved for
-		storage.Disks = a.placement.WithDisk(s.printedDisk(a)).Capacity()
-	} else if policy := a.placement.Autoscaling; policy != nil {
-		storage.Disks = a.placement.WithDisk(policy.Start).Capacity()
-		storage.Enlarged = a.placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].Future().Level()))).Capacity()
-	} else if s.finalDirs != nil { // steps add or remove disks
-		storage.Disks = s.disksOf(a).capacity
+	} else if p.Target == Disk { // the placement has no disk sizes, because they are solved for
+		storage.Disks = a.Placement.WithDisk(de.printedDisk(a)).Capacity()
+	} else if policy := a.Placement.Autoscaling; policy != nil {
+		storage.Disks = a.Placement.WithDisk(policy.Start).Capacity()
+		storage.Enlarged = a.Placement.WithDisk(cmp.Or(r.deciding().Fullest.SizeAtPeak, policy.Holding(r.diskCases[0].Future().Level()))).Capacity()
+	} else if r.sheet.finalDirs != nil { // steps add or remove disks
+		storage.Disks = r.sheet.disks().capacity
 	}
-	if s.prices.PerGiB == 0 || storage.Disks == 0 { // no disk.price, or no disk size
+	if p.Prices.PerGiB == 0 || storage.Disks == 0 { // no disk.price, or no disk size
 		return
 	}
-	total := storage.Total(s.prices, s.billedBy)
+	total := storage.Total(p.Prices, p.BilledBy)
 	r.Cost, r.cost = costForPrograms(storage, total), shownCost{total, itemize(total)}
 	if in := storage.Settings; storage.Remote.Bytes > 0 && !in.IsSet("remote.price") {
 		why := "No price per GiB-month was specified for remote storage. This one is in US dollars."
-		if storage.LacksRemotePrice(s.billedBy) {
+		if storage.LacksRemotePrice(p.BilledBy) {
 			why = "Only the JSON uses this price. It is not that of the service."
 		}
 		r.Assumed = append(r.Assumed, core.Assumption{Key: "remote.price", Value: in.Text(conf.RemotePrice), Why: why})
@@ -102,37 +104,37 @@ func itemize(c brief.Cost) string {
 }
 
 // printedDisk returns the size of a solved disk as it is printed and bought, with each log directory rounded up.
-func (s *solver) printedDisk(a *attempt) units.Bytes {
-	if s.service.Limits.DiskStep == units.GiB {
-		return units.Bytes(intmath.MulDivUp(int64(a.disk), 1, int64(units.GiB))) * units.GiB
+func (de *describer) printedDisk(a *search.Attempt) units.Bytes {
+	if de.problem.Service.Limits.DiskStep == units.GiB {
+		return units.Bytes(intmath.MulDivUp(int64(a.Disk), 1, int64(units.GiB))) * units.GiB
 	}
-	dirs := int64(max(a.placement.FewestDirs(), 1))
-	return units.Bytes(intmath.Mul(int64(s.units.Up(units.Bytes(intmath.MulDivUp(int64(a.disk), 1, dirs)))), dirs))
+	dirs := int64(max(a.Placement.FewestDirs(), 1))
+	return units.Bytes(intmath.Mul(int64(de.problem.Units.Up(units.Bytes(intmath.MulDivUp(int64(a.Disk), 1, dirs)))), dirs))
 }
 
-func remoteSize(w *workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }
+func remoteSize(w *search.Workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }
 
 // remoteLine returns the size in remote storage, with its cost.
-func (s *solver) remoteLine(w *workload) Line {
+func (s *sheet) remoteLine(w *search.Workload) Line {
 	storage := fit.StorageOf(0, w.Workload)
 	note := "one copy" //text:yes
 	if storage.Remote.Until > 0 && !storage.Remote.Expires {
 		note = s.remoteGrowth(w)
 	}
 	perGiB, in := storage.RemotePrice()
-	in = cmp.Or(in, s.prices.Currency)
+	in = cmp.Or(in, s.problem.Prices.Currency)
 	cost, price := money.Text(money.Total(storage.RemoteCents()), in), money.Price(perGiB, in)
 	if !storage.Settings.IsSet("remote.price") { // the default is only a guess
 		cost, price = roughDollars(storage.RemoteCents()), "$"+textfmt.Decimal(perGiB, 9)
 	}
-	if !storage.LacksRemotePrice(s.billedBy) {
+	if !storage.LacksRemotePrice(s.problem.BilledBy) {
 		note = fmt.Sprintf("%s; %s per month at %s per GiB", note, cost, price)
 	}
-	return Line{"remote", "", explain.RemoteLabel(storage.Remote), note, s.size(storage.Remote.Bytes), storage.Remote.Bytes}
+	return Line{"remote", "", explain.RemoteLabel(storage.Remote), note, s.words.size(storage.Remote.Bytes), storage.Remote.Bytes}
 }
 
 // remoteGrowth says that remote storage still grows at the horizon. It has a figure only for a constant throughput.
-func (s *solver) remoteGrowth(w *workload) string {
+func (s *sheet) remoteGrowth(w *search.Workload) string {
 	var daily units.Bytes
 	for _, t := range w.Topics {
 		for _, i := range t.Profiles {
@@ -146,7 +148,7 @@ func (s *solver) remoteGrowth(w *workload) string {
 			daily = intmath.Add(daily, p.Scenario.MostBytes(units.Day))
 		}
 	}
-	return fmt.Sprintf("grows by %s per day", s.size(daily))
+	return fmt.Sprintf("grows by %s per day", s.words.size(daily))
 }
 
 // roughDollars rounds a cost to two digits, and to whole dollars.

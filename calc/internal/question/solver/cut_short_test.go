@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // answerOnly solves a question without its other cases.
@@ -26,7 +27,7 @@ func TestACostlySearchStopsAtAFastBroker(t *testing.T) {
 	costly := answerOnly(t, Throughput, plan+"disk=2TB cleanup.policy=compact record.keys=10000 segment.bytes=128MiB")
 	assert.True(t, costly.SearchCutShort)
 	assert.Contains(t, costly.Headline, "at least")
-	assert.GreaterOrEqual(t, costly.BrokerWrites, fastestBroker*99/100)
+	assert.GreaterOrEqual(t, costly.BrokerWrites, units.ByteRate(990_000_000), "the search continues up to 1 GB/s per broker")
 
 	cheap := answerOnly(t, Throughput, plan+"disk=16TB retention.ms=1h")
 	assert.False(t, cheap.SearchCutShort)
@@ -57,8 +58,8 @@ func TestASizeLimitBelowTheFirstGuessIsFound(t *testing.T) {
 	const plan = "topic.produce=1MB/s partitions=300 replication.factor=1 brokers=3 segment.bytes=64MiB "
 	r := answerOnly(t, SizeLimit, plan+"disk=100GB")
 	require.True(t, r.Fits)
-	assert.Less(t, *r.RetentionBytes, firstSizeLimit)
-	assert.Greater(t, *r.RetentionBytes, firstSizeLimit/2)
+	assert.Less(t, *r.RetentionBytes, units.GiB, "the first guess")
+	assert.Greater(t, *r.RetentionBytes, units.GiB/2)
 }
 
 func TestAThroughputBeyondAFullSimulationHasNoLateStart(t *testing.T) {

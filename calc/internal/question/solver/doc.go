@@ -1,31 +1,29 @@
-// Package solver answers what to buy: the smallest disk per broker, the fewest brokers, or the
-// longest retention for a set of topics.
+// Package solver answers what to buy or to set: the smallest disk per broker, the fewest brokers, the longest retention time, the largest
+// size limit or the highest throughput for a set of topics. docs/methods.md describes the method. Network, CPU and memory are out of scope.
 //
-// [SolveScenario] simulates the topics with package cluster, places their replicas as Kafka's controller does
-// for several random seeds, and sizes for the fullest broker of the worst placement. The [Result]
-// also shows a lost broker, a lost rack and doubled throughput. It is plain data that survives
-// encoding/json. docs/methods.md describes the method.
+// [SolveScenario] in solve.go takes three steps, and each may use only those before it:
 //
-// Network, CPU and memory are out of scope.
+//	problem.Pose   checks the input, and fills in the defaults. Nothing changes a problem afterwards.
+//	search.Solve   tries values, and returns the best attempt. It has figures and typed reasons, and no sentence.
+//	describe       makes a [Solution] of that attempt, in this package.
 //
-// # Files
+// To try something else, such as a fix or the other placement, ask the problem for a variant, and solve that. The [Result] of a solution is
+// plain data that survives encoding/json.
 //
-// Start at [SolveScenario] in solve.go. request.go and result.go have the input and the output.
+// # Types and files
 //
-//   - Question: target.go decides what to solve for, and question.go validates it. chosen_topic.go narrows it to one topic,
-//     and named_topics.go to those of a change.
-//   - Search: attempt.go simulates and places one candidate, and answer.go describes the one that was found. retention.go, throughput.go
-//     and size_limit*.go search for those values. size_limit.go finds the limit that fits even if every partition reaches it, and
-//     size_limit_at_traffic.go a larger one for the known traffic.
-//   - Placement: placements.go solves for Kafka's placement and the balanced one, and leading.go chooses the figure that leads.
-//   - A running cluster: from_today.go and stored_data.go account for today's data, and removal.go for fewer brokers. loss.go says
-//     whether a solution deletes records.
-//   - Services: service*.go turns an attempt into an order. reservation.go and reserved_limits.go size storage that is reserved.
-//     autoscaling.go solves for the maximum size, with steps that keep up.
-//   - Fixes: misfit.go says why nothing fits, and fixes.go tests each proposal. shorter_retention.go, more_partitions.go and
-//     alternatives.go find them.
-//   - Explanation: breakdown*.go and factors.go write the sum. cases.go and doubled.go add failures and more traffic, cost.go the price,
-//     and comparison.go the difference from the rule of thumb. disk_growth.go adds disk.growth to the sum and the picture.
-//   - Output: summary.go states the solved value. draft.go lists the steps to the first screen, whose headline is in draft_headline.go
-//     and whose fixes and next steps are in draft_steps.go. text.go has the details.
+// question.go has the input, and result.go the output.
+//
+//   - job, in solve.go, decides which problem is solved. sparing.go leaves out topics that a shared value would cut, and service_needs.go
+//     adds the settings that a service needs. refusal.go says why a problem cannot be searched.
+//   - describer, in describe.go, fills the solution. summary.go writes its sentences, and misfit.go says why nothing fits. placements.go
+//     solves for the other placement, and leading.go chooses the figure that leads. given_limits.go and size_limit_at_traffic.go have the
+//     two answers that lead instead of the solved value. cost.go, rule_of_thumb.go, service_order.go and plan.go each add one part.
+//   - unknown has the words and the kinds of fixes of one target, each in its unknown_*.go. words.go writes any value.
+//   - cases, in cases*.go, adds a lost broker, a lost rack and doubled throughput.
+//   - sheet, in breakdown*.go, writes the sum. cluster.go uses it for a cluster for which nothing is solved.
+//   - adviser, in fixes*.go, finds and tests fixes and alternatives. losses, in loss.go, says which records a value or a fix deletes.
+//   - drafter, in draft*.go, lists what the first screen may say. text.go has the details.
+//
+// autoscaling.go, disk_growth.go and reservation.go have what one feature adds to several of those.
 package solver

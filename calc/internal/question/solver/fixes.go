@@ -14,11 +14,29 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
+	"github.com/partsize/partsize/calc/internal/question/solver/progress"
+	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file writes the settings of a fix as the user must enter them, and tests exactly those.
+// adviser finds changes of the input that improve on the attempt of a solution. It writes their settings as the user must enter them, and
+// solves the problem again with exactly those.
+type adviser struct {
+	problem   *problem.Problem
+	wanted    Wanted
+	progress  *progress.Meter
+	words     words
+	losses    losses
+	atTraffic *atTraffic // as in [describer]
+	solution  *Solution
+	attempt   *search.Attempt
+}
+
+func (de *describer) adviser(r *Solution, a *search.Attempt) *adviser {
+	return &adviser{de.problem, de.wanted, de.progress, de.words, de.losses, de.atTraffic, r, a}
+}
 
 // testedFix is some settings with which the question has an answer.
 type testedFix struct {
@@ -31,98 +49,90 @@ type testedFix struct {
 // errHarmfulSegments rejects a fix. Nobody sees its text.
 var errHarmfulSegments = errors.New("segments are too small") //text:no
 
-// with returns the solver for the same question with some settings added. It refuses segments that a batch may exceed, or with which
-// the uploads fall behind: Kafka lets one segment through whatever the quota, so smaller ones upload less.
-func (s *solver) with(settings ...core.Pair) (*solver, error) {
-	o, err := s.withScenario(s.scenario.With(nil, settings))
+// with poses the problem with some settings added. It refuses segments that a batch may exceed, or with which the uploads fall behind:
+// Kafka lets one segment through whatever the quota, so smaller ones upload less.
+func (ad *adviser) with(p *problem.Problem, settings []core.Pair) (*problem.Problem, error) {
+	fixed, err := p.With(settings, ad.progress)
 	if err != nil || !changesSegments(settings) {
-		return o, err
+		return fixed, err
 	}
-	for i := range min(len(s.topics.Topics), len(o.topics.Topics)) {
-		if cluster.LogOf(o.topics, &o.topics.Topics[i]).SegmentBytes < remedy.LeastSegment(cluster.LogOf(s.topics, &s.topics.Topics[i])) {
-			return o, errHarmfulSegments
+	for i := range min(len(p.Topics.Topics), len(fixed.Topics.Topics)) {
+		if cluster.LogOf(fixed.Topics, &fixed.Topics.Topics[i]).SegmentBytes < remedy.LeastSegment(cluster.LogOf(p.Topics, &p.Topics.Topics[i])) {
+			return nil, errHarmfulSegments
 		}
 	}
-	if o.backlog(o.topics, o.brokersOf(max(o.brokers, o.fewestBrokers()))) != nil {
-		return o, errHarmfulSegments
+	if fixed.Backlog(fixed.Topics, fixed.BrokersOf(max(fixed.Brokers, fixed.FewestBrokers()))) != nil {
+		return nil, errHarmfulSegments
 	}
-	return o, nil
+	return fixed, nil
 }
 
 func changesSegments(settings []core.Pair) bool {
 	return slices.ContainsFunc(settings, func(p core.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") })
 }
 
-// hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
-func (s *solver) hasOwn(t *cluster.Topic, key string) bool {
-	_, typed := typedValue(s.scenario.Input.Settings, t.Name+":"+key)
-	return typed && s.scenario.Input.Document == nil
-}
-
-// keyOf returns the key that changes a setting of one topic. The only topic usually needs no name.
-func (s *solver) keyOf(t *cluster.Topic, key string) string {
-	if len(s.topics.Topics) > 1 || s.hasOwn(t, key) {
-		return t.Name + ":" + key
-	}
-	return key
-}
-
-// forAll returns the settings that give all topics, or all disks, one value.
-func (s *solver) forAll(key, value string) (settings []core.Pair) {
-	if key == "disk" {
-		return s.scenario.AsOrdered(append([]core.Pair{{Key: key, Value: value}}, s.scenario.PathsWithoutSizes()...))
-	}
-	for i := range s.topics.Topics {
-		if t := &s.topics.Topics[i]; s.hasOwn(t, key) {
-			settings = append(settings, core.Pair{Key: t.Name + ":" + key, Value: value})
-		}
-	}
-	if len(settings) < len(s.topics.Topics) {
-		settings = slices.Insert(settings, 0, core.Pair{Key: key, Value: value})
-	}
-	return settings
-}
-
-// test solves the question with some settings, and reports whether it then has a useful answer. a is the attempt without them.
-func (s *solver) test(a *attempt, settings []core.Pair) (fix testedFix, ok bool) {
-	other, err := s.with(settings...)
+// solveWith returns the best or the closest attempt with some settings, or nil if they are rejected.
+func (ad *adviser) solveWith(settings []core.Pair, limits search.Limits) *search.Attempt {
+	fixed, err := ad.with(ad.problem, settings)
 	if err != nil {
-		return fix, false
+		return nil
 	}
-	found, ok := other.usefulAnswer()
+	limits.OfFix = true
+	a, _ := search.Solve(fixed, ad.progress, limits)
+	return a
+}
+
+// usefulWith is [search.SolveFix] for a problem with some settings.
+func (ad *adviser) usefulWith(p *problem.Problem, settings []core.Pair) (a *search.Attempt, ok bool) {
+	fixed, err := ad.with(p, settings)
+	if err != nil {
+		return nil, false
+	}
+	return search.SolveFix(fixed, ad.progress)
+}
+
+// test solves the question with some settings, and reports whether it then has a useful answer.
+func (ad *adviser) test(settings []core.Pair) (fix testedFix, ok bool) {
+	found, ok := ad.usefulWith(ad.problem, settings)
 	if !ok {
 		return fix, false
 	}
-	fix = s.fix(settings, other.withCloseCall(other.answerAfter(a, found, settings), found))
-	if other.deletes(found) || other.deletesIfYoung(found) { // the answer is part of the fix, and may be a retention below today's
+	w, l := words{found.Problem}, lossesOf(found)
+	fix = ad.fix(settings, w.withCloseCall(w.answerAfter(ad.attempt, found, settings), found))
+	if l.deletes(found) || l.deletesIfYoung(found) { // the answer is part of the fix, and may be a retention below today's
 		fix.change.Loss = effect.Retained
 	}
-	if found.workload.growing() || hasGrowth(found.workload) {
-		fix.until = found.workload.Horizon
+	if found.Workload.Growing() || hasGrowth(found.Workload) {
+		fix.until = found.Workload.Horizon
 	}
 	return fix, true
 }
 
+// mayTryAgain reports whether a fix is tried with a further value. With many distinct partitions (profiles), each search is slow.
+func (ad *adviser) mayTryAgain() bool {
+	return len(ad.attempt.Workload.Profiles) <= search.ManyProfiles && ad.progress.Alive()
+}
+
 // answerAfter returns the answer that some settings lead to, with its conditions and its price. before is the attempt without them.
-func (s *solver) answerAfter(before, found *attempt, settings []core.Pair) string {
-	answer := s.shortAnswer(found)
+func (w words) answerAfter(before, found *search.Attempt, settings []core.Pair) string {
+	answer := w.answer(found)
 	if !slices.ContainsFunc(settings, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == "partitions" }) {
 		answer = withAssumedCounts(answer, before, found)
 	}
-	if changesSegments(settings) && s.exceedsMaps(found) {
+	if changesSegments(settings) && w.exceedsMaps(found) {
 		answer = fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
 	}
-	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
-		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: s.units}).String()
+	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
+		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: w.problem.Units}).String()
 	}
-	return fit.WithRemoteSegments(answer, before.topics, settings)
+	return fit.WithRemoteSegments(answer, before.Topics, settings)
 }
 
 // withAssumedCounts returns the answer of an attempt with its partition counts, if they differ from those of another. An assumed count follows
 // the brokers, their disks and the data, and the answer holds only with the new one.
-func withAssumedCounts(answer string, before, found *attempt) string {
-	topics := found.topics.Topics
-	if slices.EqualFunc(topics, before.topics.Topics, func(a, b cluster.Topic) bool { return a.Partitions == b.Partitions || cluster.IsDivisible(&a) }) {
+func withAssumedCounts(answer string, before, found *search.Attempt) string {
+	topics := found.Topics.Topics
+	if slices.EqualFunc(topics, before.Topics.Topics, func(a, b cluster.Topic) bool { return a.Partitions == b.Partitions || cluster.IsDivisible(&a) }) {
 		return answer
 	}
 	if len(topics) == 1 {
@@ -138,12 +148,24 @@ func withAssumedCounts(answer string, before, found *attempt) string {
 }
 
 // exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.
-func (s *solver) exceedsMaps(a *attempt) bool {
-	return s.service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.topics), a.brokers, s.units, s.progress.alive), fit.IsTooManyMaps)
+func (w words) exceedsMaps(a *search.Attempt) bool {
+	return w.problem.Service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.Topics), a.Brokers, w.problem.Units, a.Progress.Alive), fit.IsTooManyMaps)
 }
 
-func (s *solver) fix(settings []core.Pair, answer string) testedFix {
-	return testedFix{settings: settings, answer: s.onUsedSpace(settings, answer), change: s.effectOf(settings)}
+func (ad *adviser) fix(settings []core.Pair, answer string) testedFix {
+	return testedFix{settings: settings, answer: ad.onUsedSpace(settings, answer), change: ad.losses.effectOf(settings)}
+}
+
+// onUsedSpace adds that condition to the result of a fix, if it needs it and the answer itself does not.
+func (ad *adviser) onUsedSpace(settings []core.Pair, result string) string {
+	p := ad.problem
+	if cluster.DiskUsageOf(p.Topics) == nil || cluster.ShrinksUsedSpace(p.Topics, p.Topics) {
+		return result
+	}
+	if fixed, err := ad.with(p, settings); err == nil && !cluster.ShrinksUsedSpace(p.Topics, fixed.Topics) {
+		return result
+	}
+	return brief.Words{}.Join(", ", brief.Text(result), brief.IfAllFollows{}).String()
 }
 
 // sets reports whether a fix changes a key, for any topic.
@@ -162,7 +184,7 @@ func (f testedFix) brief() brief.Fix {
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings []core.Pair, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
-	if _, addsBrokers := typedValue(settings, "brokers"); addsBrokers {
+	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && names.TopicOf(settings[0].Key) != "" {
@@ -219,3 +241,11 @@ func entered(settings []core.Pair) (all []string) {
 
 // asEntered returns settings as they stand on a command line.
 func asEntered(settings []core.Pair) string { return strings.Join(entered(settings), " ") }
+
+// briefFixes returns the fixes if nothing fits.
+func (r *Solution) briefFixes() (fixes []brief.Fix) {
+	for _, f := range r.fixes {
+		fixes = append(fixes, f.brief())
+	}
+	return fixes
+}

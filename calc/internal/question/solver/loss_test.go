@@ -12,6 +12,8 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
+	"github.com/partsize/partsize/calc/internal/question/solver/progress"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -146,7 +148,7 @@ func TestGuardsAFixHasTheLossOfTheTopicThatLosesMost(t *testing.T) {
 	t.Parallel()
 	topics := describedTopic("audit", "retention.ms=86400000") + describedTopic("orders", "retention.ms=604800000")
 	in, q := Load(askAbout(Disk, "brokers=1 topic.produce=1kB/s", topics))
-	s, err := newSolver(in, q, &progress{})
+	p, err := problem.Pose(in, q.Question, progress.New(nil))
 	require.NoError(t, err)
 	for fix, want := range map[string]effect.Loss{
 		"retention.ms=3d":               effect.Retained,
@@ -156,7 +158,7 @@ func TestGuardsAFixHasTheLossOfTheTopicThatLosesMost(t *testing.T) {
 		"audit:segment.ms=1h":           effect.Expired,
 		"brokers=3 disk=1TB":            effect.NoLoss,
 	} {
-		assert.Equal(t, want, s.effectOf(ask("", fix).Settings).Loss, fix)
+		assert.Equal(t, want, losses{problem: p}.effectOf(ask("", fix).Settings).Loss, fix)
 	}
 }
 

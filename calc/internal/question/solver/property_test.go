@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -115,7 +116,7 @@ func TestAnswerIsTight(t *testing.T) {
 		case target == Retention && *r.RetentionMs < 19*units.Day: // tiered topics end at 20 days
 			more := *r.RetentionMs + *r.RetentionMs/50
 			for i := range d.Topics {
-				if key := retentionKey(d.TopicInput(&d.Topics[i])); key != "" {
+				if key := problem.RetentionKey(d.TopicInput(&d.Topics[i])); key != "" {
 					require.NoError(t, d.Topics[i].Set(key, more.Text()))
 				}
 			}

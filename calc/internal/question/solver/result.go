@@ -12,8 +12,9 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
+	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -97,19 +98,6 @@ type Solution struct {
 	// HasReserve reports that the internal topics get more headroom than max.disk.usage leaves.
 	HasReserve bool `json:"-"`
 
-	instance *DiskCase          // the storage of a running instance as one disk, or nil
-	cost     shownCost          // Cost, as a screen has it
-	order    string             // a sentence on what to order from the service
-	request  *provider.Request  // that order
-	remarks  []provider.Verdict // see [render.IsRemark]
-	offered  []provider.Fix     // for its violations
-
-	advice    string // why the service advises against the order, or ""
-	throttled bool   // the service slows down its producers
-	// dataDecides reports that compacted topics need more storage for their data than for their reservation.
-	dataDecides bool
-	lacksKeys   bool // whether their data fits depends on their number of keys
-
 	// TopicProduce is the solved throughput, if all topics have the same. Factor is that by which known throughputs can grow.
 	TopicProduce *measured.PerDay      `json:"topic_produce_bytes_per_second"`
 	Factor       *json.Number          `json:"throughput_factor"`
@@ -117,36 +105,24 @@ type Solution struct {
 	Inferred     []measured.Throughput `json:"inferred"`
 	Unknown      []string              `json:"unknown_throughput"` // topics
 
-	value   brief.Solved // if the question has an answer
-	fact    brief.Part   // the value as the headline has it
-	only    []brief.Part // its conditions
-	misfit  brief.Part   // the verdict otherwise
-	blamed  []string     // the assumed settings that are the only reason for it
-	fixes   []testedFix  // Fixes, and those with several settings
-	growing string       // the warning about topics that are still growing, or ""
-	racks   string       // the warning about the disks that racks would need, or ""
+	headline headline
+	gist     string // Sentence without findings
+	findings findings
+	details  details
+	order    order
+	cost     shownCost // Cost, as a screen has it
+	noDisks  bool      // the service sells no disk per broker
 
-	sizeLimit *brief.SolvedLimit // replaces value, unless nil
+	diskCases []DiskCase // Normal, and then Failures
+	sheet     *sheet
+	limits    *givenLimits // nil unless they are the verdict
 
-	hasNoFigure bool         // nothing fits, so there is no value for a sum to explain
-	limits      *givenLimits // nil unless they are the verdict
-	segments    []brief.Fix  // the fix for a solved size limit that is below segment.bytes
-	largerStart []brief.Fix  // the disk at which the maximum of autoscaling decides, and not its pace
+	both          *placements // nil if only one was solved
+	leadsUnchosen bool        // it is for balanced replicas because their figure leads the headline, and not by the user's choice
 
-	both *placements // nil if only one was solved
-	odds usage.Odds
-
-	diskCases []DiskCase   // Normal, and then Failures
-	sum       *clusterSum  // see [solver.sum]
-	measured  *measuredDir // nil unless the sum starts from it
-	inferred  layout.Table
-	gist      string   // Sentence without findings
-	findings  []string // the sentences that qualify the answer
-	noDisks   bool     // the service sells no disk per broker
-
-	usageTopic  string   // see [cluster.IsDiskUsage]
-	detailNotes []string // replace Notes in the details, unless nil
-	folded      []string // findings that no first screen shows
+	fixes       []testedFix // Fixes, and those with several settings
+	segments    []brief.Fix // the fix for a solved size limit that is below segment.bytes
+	largerStart []brief.Fix // the disk at which the maximum of autoscaling decides, and not its pace
 
 	// Leading returns the solution that a screen shows: that for the largest size limit at the known traffic, or else this one. It is nil
 	// for bad input.
@@ -159,18 +135,54 @@ type Solution struct {
 	Storage func() []Line `json:"-"`
 }
 
+// headline has the parts of [Result.Headline].
+type headline struct {
+	value     brief.Solved       // if the question has an answer
+	sizeLimit *brief.SolvedLimit // replaces value, unless nil
+	fact      brief.Part         // the value as the headline has it
+	only      []brief.Part       // its conditions
+
+	misfit brief.Part // the verdict if it has none
+	blamed []string   // the assumed settings that are the only reason for that
+}
+
+// findings are the sentences that qualify an answer.
+type findings struct {
+	shown  []string
+	folded []string // no first screen shows them
+	// These are also among the warnings. Each may be "".
+	growing string // about topics that are still growing
+	racks   string // about the disks that racks would need
+}
+
+// details is what only [Solution.WriteDetails] needs.
+type details struct {
+	inferred   layout.Table // the throughputs that follow from measured sizes
+	odds       usage.Odds
+	usageTopic string   // see [cluster.IsDiskUsage]
+	notes      []string // replace Notes, unless nil
+}
+
+// newSolution returns a solution with the figures of an attempt that its sum needs.
+func newSolution(p *problem.Problem, a *search.Attempt, warnings []string) *Solution {
+	r := &Solution{Result: newResult(warnings), LogDirs: p.Template.FewestDirs(), BrokerWrites: a.Workload.Sizes.Writes(a.Brokers)}
+	r.ClusterBytes = slices.Max(a.Evaluate().Total())
+	r.sheet = &sheet{problem: p, words: words{p}, solution: r, attempt: a}
+	return r
+}
+
 // say adds a sentence that qualifies the answer, unless it is empty.
 func (r *Solution) say(text string) {
 	if text != "" {
 		r.Sentence = r.Sentence + " " + text
-		r.findings = append(r.findings, text)
+		r.findings.shown = append(r.findings.shown, text)
 	}
 }
 
 // fold is [Solution.say] for a sentence that no first screen shows.
 func (r *Solution) fold(text string) {
 	r.Sentence = r.Sentence + " " + text
-	r.folded = append(r.folded, text)
+	r.findings.folded = append(r.findings.folded, text)
 }
 
 // GeneratedPlan is the peak while the plan of kafka-reassign-partitions.sh --generate repairs the loss of a broker.
@@ -277,7 +289,7 @@ type Problem struct {
 
 // OtherWarnings returns the warnings that the headline and the findings do not repeat.
 func (r *Solution) OtherWarnings() []string {
-	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return r.Fits && (w == r.growing || w == r.racks) })
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return r.Fits && (w == r.findings.growing || w == r.findings.racks) })
 }
 
 // Fix is a change with which the question has an answer. Each has been simulated.

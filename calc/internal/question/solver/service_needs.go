@@ -2,13 +2,17 @@ package solver
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
+	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -16,106 +20,82 @@ import (
 // This file sizes a service for the workload that the user has described, where a default would cut that workload short or reject it.
 // The answer is that of the same question with the needed settings, and it names them.
 
-// answerWithNeeds solves the question. If it is for the storage at a service, the answer has the size limits that keep the specified
+// answerWithNeeds is [job.answer]. If the problem is the storage at a service, the answer has the size limits that keep the specified
 // retention times, and the plan, units, brokers or partitions with which the service accepts the topics.
-func (s *solver) answerWithNeeds() (*Solution, error) {
-	if s.solvesThroughLimits() {
-		return s.answerThroughLimits()
+func (j job) answerWithNeeds(p *problem.Problem) (*Solution, error) {
+	if p.Service.Offer == nil || p.Target != Disk {
+		return j.answer(p)
 	}
-	if s.service.Offer == nil || s.target != Disk {
-		return s.answer()
-	}
-	counts, limits := s.neededLimits()
-	order, limited := counts, s
+	counts, limits := j.neededLimits(p)
 	if limits != nil {
 		var err error
-		if limited, err = s.withNeeds(slices.Concat(counts, limits)); err != nil {
+		if p, err = p.With(slices.Concat(counts, limits), j.progress); err != nil {
 			return nil, err
 		}
 	}
-	r, err := limited.storage()
+	r, err := j.answer(p)
 	if err != nil {
 		return nil, err
 	}
-	if r.blamed != nil { // the first fix changes only what was assumed
+	if r.headline.blamed != nil { // the first fix changes only what was assumed
 		needed := r.fixes[0].settings
-		if ordered, err := limited.withNeeds(needed); err == nil {
-			ordered.ordered = needed
-			if accepted, err := ordered.storage(); err == nil && accepted.Fits {
+		if ordered, err := p.With(needed, j.progress); err == nil {
+			if accepted, err := j.answer(ordered); err == nil && accepted.Fits {
 				r = accepted
-				order = slices.Concat(counts, needed)
+				r.order.replacing = needed
 			}
 		}
 	}
-	r.addNeeds(order, limits)
+	r.addNeeds(slices.Concat(counts, r.order.replacing), limits)
 	return r, nil
-}
-
-// withOrder adds the settings that an answer was solved with to one of its fixes, whose figure rests on them too. With the fix alone, the
-// question would find others.
-func (s *solver) withOrder(fix brief.Fix) brief.Fix {
-	if s.ordered == nil {
-		return fix
-	}
-	fix.Settings = slices.Concat(entered(s.ordered), fix.Settings)
-	if fix.Short != "" {
-		fix.Short = asEntered(s.ordered) + " " + fix.Short
-	}
-	return fix
-}
-
-// storage solves for the disk or the storage to order.
-func (s *solver) storage() (*Solution, error) {
-	if s.ordersReservation() {
-		return s.reservation()
-	}
-	return s.answer()
-}
-
-// withNeeds returns the solver for the user's own question with some settings added.
-func (s *solver) withNeeds(settings []core.Pair) (*solver, error) {
-	other, err := s.withScenario(s.scenario.With(nil, settings))
-	other.ofFix = false
-	return other, err
 }
 
 // neededLimits returns a size limit for each topic whose retention time the service's default limit would end early. counts raises the
 // assumed partition counts with which a limit would exceed the service's maximum.
-func (s *solver) neededLimits() (counts, limits []core.Pair) {
-	timed := *s
-	timed.varied = nil
-	for i := range s.topics.Topics {
-		t := &s.topics.Topics[i]
-		if s.isCutByDefault(s.topics, t) && !limit.IsForever(cluster.LogOf(s.topics, t).RetentionMs) { // no limit keeps records forever
-			timed.varied = append(timed.varied, i)
+func (j job) neededLimits(p *problem.Problem) (counts, limits []core.Pair) {
+	var timed []int
+	for i := range p.Topics.Topics {
+		t := &p.Topics.Topics[i]
+		if p.IsCutByDefault(p.Topics, t) && !limit.IsForever(cluster.LogOf(p.Topics, t).RetentionMs) { // no limit keeps records forever
+			timed = append(timed, i)
 		}
 	}
-	if timed.varied == nil {
+	if timed == nil {
 		return nil, nil
 	}
-	sizes, _, err := timed.limitsThatKeepTime()
+	sizes, err := search.LimitsThatKeepTime(p, j.progress, timed)
 	if err != nil {
 		return nil, nil // the answer is then for the default limits, and asks for others
 	}
-	req, _ := s.service.Request(s.topics) // the scenario has validated the options
-	_, most := boundsOf(req, "retention.bytes")
-	assumed := cluster.ChoicesOf(s.topics).Partitions
-	for _, i := range timed.varied {
-		t, size := &s.topics.Topics[i], sizes[i]
+	req, _ := p.Service.Request(p.Topics) // the scenario has validated the options
+	_, most := search.BoundsOf(req, "retention.bytes")
+	assumed := cluster.ChoicesOf(p.Topics).Partitions
+	for _, i := range timed {
+		t, size := &p.Topics.Topics[i], sizes[i]
 		// A throughput per partition or a skew would not be divided evenly among more partitions.
-		if in := s.topics.TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
-			usable := s.units.DownAsSetting(most) // the limit is rounded up as it is printed
+		if in := p.Topics.TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
+			usable := p.Units.DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
-			counts = append(counts, core.Pair{Key: s.keyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})
+			counts = append(counts, core.Pair{Key: p.KeyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})
 		}
-		limits = append(limits, core.Pair{Key: s.keyOf(t, "retention.bytes"), Value: s.units.SettingUp(size)})
+		limits = append(limits, core.Pair{Key: p.KeyOf(t, "retention.bytes"), Value: p.Units.SettingUp(size)})
 	}
-	differs := func(p core.Pair) bool { return p.Value != limits[0].Value }
-	if len(limits) == len(s.topics.Topics) && !slices.ContainsFunc(limits, differs) {
-		return counts, s.forAll("retention.bytes", limits[0].Value)
+	differs := func(setting core.Pair) bool { return setting.Value != limits[0].Value }
+	if len(limits) == len(p.Topics.Topics) && !slices.ContainsFunc(limits, differs) {
+		return counts, p.ForAll("retention.bytes", limits[0].Value)
 	}
 	return counts, limits
+}
+
+// addNeededLimits puts the size limits that a solved retention time or throughput needs into the headline, and among the solved settings.
+func (de *describer) addNeededLimits(r *Solution, a *search.Attempt) {
+	r.addNeeded(de.words.unknown().settings(a))
+	var limits []core.Pair
+	for _, i := range slices.Sorted(maps.Keys(a.NeededLimits)) {
+		limits = append(limits, core.Pair{Key: de.problem.KeyOf(&a.Topics.Topics[i], "retention.bytes"), Value: de.problem.Units.SettingUp(a.NeededLimits[i])})
+	}
+	r.addNeeds(nil, limits)
 }
 
 // addNeeded lists some settings without which a solution does not hold.
@@ -165,4 +145,34 @@ func (r *Solution) addNeeds(order, limits []core.Pair) {
 		}
 		return p
 	}
+}
+
+// withOrder adds the settings that an answer was solved with to one of its fixes, whose figure rests on them too. With the fix alone, the
+// question would find others.
+func (dr *drafter) withOrder(fix brief.Fix) brief.Fix {
+	r := dr.solution
+	if r.order.replacing == nil {
+		return fix
+	}
+	fix.Settings = slices.Concat(entered(r.order.replacing), fix.Settings)
+	if fix.Short != "" {
+		fix.Short = asEntered(r.order.replacing) + " " + fix.Short
+	}
+	return fix
+}
+
+// withNeededLimit returns the solved configs of a topic with its size limit, which is no optional guard here. It also updates r.RetentionBytes.
+func withNeededLimit(r *Solution, config map[string]int64, size units.Bytes) map[string]int64 {
+	if r.RetentionBytes == nil || size > *r.RetentionBytes {
+		r.RetentionBytes = &size
+	}
+	all := map[string]int64{}
+	maps.Copy(all, config)
+	all["retention.bytes"] = int64(size)
+	return all
+}
+
+// IsOptional reports whether a config of [TopicResult] is only suggested as a guard, and was not simulated.
+func IsOptional(r *Result, key string) bool {
+	return r.SolvedFor == Retention && r.StorageKey != "storage" && strings.HasSuffix(key, ".bytes")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
+	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -113,7 +114,7 @@ func TestRetentionLimits(t *testing.T) {
 	t.Parallel()
 	retention := func(settings string) units.Millis { return *solve(t, ask(Retention, settings)).RetentionMs }
 	assert.EqualValues(t, units.Unlimited, retention(orders+"brokers=3 disk=10TB retention.bytes=10GB"))
-	assert.Equal(t, longestRetention, retention("topic.produce=1kB/s brokers=1 disk=10TB"))
+	assert.Equal(t, search.LongestRetention, retention("topic.produce=1kB/s brokers=1 disk=10TB"))
 	assert.InEpsilon(t, 8e12/1e6*1000, int64(retention("topic.produce=1MB/s brokers=1 disk=10TB")), 0.01, "longer than 30 days")
 	assert.InEpsilon(t, 8e12/1e6*1000, int64(retention("topic.produce=1MB/s brokers=1 disk=10TB horizon=10d")), 0.01, "longer than the horizon")
 	assert.Equal(t, 2*units.Hour, retention(orders+"brokers=3 disk=10TB remote.storage.enable=true retention.ms=2h"), "local retention ends with retention.ms")

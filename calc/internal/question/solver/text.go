@@ -46,14 +46,14 @@ func (r *Solution) WriteDetails(l layout.Writer) {
 		}
 		l.Table(r.topicTable())
 	}
-	l.Table(r.inferred)
+	l.Table(r.details.inferred)
 	l.Heading("Notes")
 	if r.Cost != nil {
 		l.List("", []string{cmp.Or(r.cost.sentence, r.Cost.Sentence)})
 	}
 	l.List("", r.placementNote())
-	if r.detailNotes != nil { // they replace the notes where the details show another figure; see [solver.addWrites]
-		l.List("", r.detailNotes)
+	if r.details.notes != nil { // they replace the notes where the details show another figure; see [describer.addWrites]
+		l.List("", r.details.notes)
 	} else {
 		l.List("", r.Notes)
 	}
@@ -70,7 +70,7 @@ func (r *Result) cases() []Case { return append([]Case{r.Normal}, r.Failures...)
 
 func (r *Solution) casesTitle() string {
 	if r.limits != nil && r.Fits { // the bars are at the given size limits
-		return fmt.Sprintf("Cases, at the solved %s", r.value.Value)
+		return fmt.Sprintf("Cases, at the solved %s", r.headline.value.Value)
 	}
 	return "Cases" //text:yes
 }
@@ -92,7 +92,7 @@ func (r *Solution) placementNote() []string {
 	switch {
 	case r.Seeds <= 1 || r.noDisks || !r.solved():
 		return nil
-	case r.odds.Most:
+	case r.details.odds.Most:
 		return []string{fmt.Sprintf("The figures hold for 95 of 100 placements; %d were drawn.", r.Seeds)}
 	}
 	return []string{fmt.Sprintf("The figures are for the worst of %d random placements.", r.Seeds)}
@@ -107,7 +107,7 @@ func (r *Solution) topicTable() (t layout.Table) {
 	t = layout.Table{Title: "Largest topics, with all replicas", Indented: true, Remarks: true, Rows: [][]string{{"Topic", "size", ""}}} //text:yes
 	for _, topic := range topics[:min(len(topics), maxTopicRows)] {
 		row := []string{topic.Name, r.Size(topic.Bytes), ""}
-		if topic.Name == r.usageTopic {
+		if topic.Name == r.details.usageTopic {
 			row[0] = cluster.DiskUsageLabel
 		}
 		for _, key := range [...]string{"retention.bytes", "local.retention.bytes"} {

@@ -1,0 +1,47 @@
+package problem
+
+import (
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file keeps a topic at today's value, although a change raises it. That is part of the solution, which fits only so.
+
+// HeldValue is today's retention time or size limit of a topic, in Kafka's unit.
+type HeldValue struct {
+	Topic, Key string
+	Value      int64
+}
+
+// Spared returns the named topics that keep the value which the change requests.
+func (p *Problem) Spared() []string { return p.Question.spared }
+
+// Held returns the values of the named topics that keep today's.
+func (p *Problem) Held() []HeldValue { return p.Question.held }
+
+// HeldConfig returns the held value of a topic by its key, or nil.
+func (p *Problem) HeldConfig(topic string) map[string]int64 { return p.Question.heldConfig(topic) }
+
+// HeldSettings returns the held values as the user must enter them.
+func (p *Problem) HeldSettings() []core.Pair { return p.Question.heldSettings() }
+
+func (q Question) heldConfig(topic string) map[string]int64 {
+	for _, h := range q.held {
+		if h.Topic == topic {
+			return map[string]int64{h.Key: h.Value}
+		}
+	}
+	return nil
+}
+
+func (q Question) heldSettings() (settings []core.Pair) {
+	for _, h := range q.held {
+		value := units.Millis(h.Value).Text()
+		if q.For == SizeLimit {
+			value = units.Bytes(h.Value).ShortText()
+		}
+		settings = append(settings, core.Pair{Key: names.WithTopic(h.Topic, h.Key), Value: value})
+	}
+	return settings
+}

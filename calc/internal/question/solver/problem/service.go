@@ -1,0 +1,175 @@
+package problem
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file has what a managed service changes about a question.
+
+// suitsServiceOfFiles reports whether a question is about the managed service that the files name. It is about other brokers if it
+// has brokers or disks that the service does not sell.
+func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
+	offer := c.Service.Offer
+	// An AlwaysTiered service decides itself what stays on its disks, so only compacted topics could be sized for it.
+	if offer == nil || !cluster.IsManaged(offer.ID) || offer.AlwaysTiered {
+		return false
+	}
+	hasOneDisk := c.Service.Limits.Scope == provider.InstanceStorage
+	describesBrokers := slices.ContainsFunc(c.Typed, func(p core.Pair) bool { return p.Key == string(Brokers) || p.Key == string(Disk) && !hasOneDisk })
+	if c.Service.PerBroker() { // the customer chooses the brokers and their disks, so every target applies
+		return true
+	}
+	// The other services sell storage for a whole instance, or none, so only the size of that storage can be asked for, or what one disk holds.
+	return !describesBrokers && (q.For == "" || q.For == Disk || hasOneDisk && (q.For == Retention || q.For == Throughput))
+}
+
+// takeService takes the service from the input. One that only the files name supplies its defaults and its zones, but no limits. The
+// exception is a service whose disks fill up as Kafka's do (Fills) and whose options the files set, such as Strimzi's quotas.
+func (p *Problem) takeService(c *scenario.Cluster) {
+	p.Service = c.Service
+	filesSetLimits := c.Service.Offer != nil && c.Service.Offer.Fills && len(c.Service.Options) > 0
+	if p.Input.ServiceID == "" && !filesSetLimits {
+		p.Service.Offer = nil
+		p.Service.Limits = provider.Limits{Zones: c.Service.Limits.Zones, EvenZones: c.Service.Limits.EvenZones}
+	}
+	p.Assumed = c.Service.Assumptions()
+	if p.tiersUnknownPart() { // the answer is how much it stores
+		p.Service.Limits.Scope = provider.NoStorage
+	}
+}
+
+// tiersUnknownPart reports whether the service keeps an unknown part of some topic on the brokers.
+func (p *Problem) tiersUnknownPart() bool {
+	// An AlwaysTiered service keeps only compacted topics entirely on the brokers.
+	isTiered := func(t cluster.Topic) bool {
+		return !p.Topics.TopicInput(&t).Value(conf.CleanupPolicy).Compacts()
+	}
+	return p.Service.Offer != nil && p.Service.Offer.AlwaysTiered && slices.ContainsFunc(p.Topics.Topics, isTiered)
+}
+
+// assumeServiceBrokers supplies a broker count for services whose customers do not choose one.
+func (p *Problem) assumeServiceBrokers() {
+	if !p.Service.PerBroker() && p.Brokers == 0 && p.Target != Brokers {
+		p.Brokers = max(3, p.Replication())
+		if p.Service.Limits.Scope == provider.InstanceStorage && p.Racks <= 1 && p.Survive == usage.NoFailure {
+			p.Brokers = max(1, p.Replication()) // each then stores every partition, so together they fill as evenly as one disk
+		}
+		p.assume("brokers", strconv.Itoa(p.Brokers), "The service does not sell individual brokers.")
+	}
+}
+
+// checkService rejects questions that have no meaning for a service that sells no disk per broker. If the service sells one disk for the
+// whole instance, it also divides the given disk among the brokers.
+func (p *Problem) checkService() error {
+	// The brokers of a new plan with disks only stand for a total, which the answer names.
+	if in := p.Scenario; p.Question.For == Brokers && in.ChoosesBrokers() && (!in.IsNew() || in.Input.HasTotalStorage()) {
+		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Name)
+	}
+	if p.Target == Brokers {
+		if rule := p.Scenario.KeptByLayout("brokers"); rule != nil {
+			return scenario.InputError("for", "the number of brokers is fixed on %s. %s Solve for disk or retention instead", p.Scenario.Offer().Name, rule.Says)
+		}
+	}
+	if p.Service.PerBroker() {
+		return nil
+	}
+	if p.Scenario.OneRetention() != nil && p.Target == Retention && p.sparesSomeTopic() {
+		return scenario.InputError("for", "%s has one retention time for all topics on this plan; solve for that of all topics, or select another plan", p.Service.Offer.Name)
+	}
+	name, scope := p.Service.Offer.Name, p.Service.Limits.Scope
+	switch {
+	case p.Target != Disk && p.tiersUnknownPart():
+		return scenario.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
+			"solve for disk to see how much it stores", name)
+	case p.LimitsReservation(), p.LimitsByTime() && !p.Service.Offer.Cleans:
+		// retention.bytes can be solved for if it must fit reserved storage, or if it only has to keep the retention time. The latter
+		// does not hold on a service that deletes data by disk usage (Cleans).
+	case p.Target == SizeLimit:
+		return scenario.InputError("service", "retention.bytes does not decide the storage of %s; set topic.produce, and solve for disk", name)
+	case p.Target == Brokers || p.Target != Disk && scope != provider.InstanceStorage:
+		// Only the storage can be solved for, except that the disk of a whole instance also limits the retention and the throughput.
+		return scenario.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
+	case p.Target != Disk:
+		p.Disk /= units.Bytes(p.Brokers) // the setting is for the whole instance
+		p.Template = p.Template.WithDisk(p.Disk)
+	}
+	return nil
+}
+
+// sparesSomeTopic reports whether a topic keeps its retention time, although it could be solved for too.
+func (p *Problem) sparesSomeTopic() bool {
+	for i := range p.Topics.Topics {
+		if p.Varied != nil && p.mayVary(&p.Topics.Topics[i]) && !slices.Contains(p.Varied, i) {
+			return true
+		}
+	}
+	return false
+}
+
+// omitUnreserved completes the input that a reservation does not depend on, so that nobody is asked for it.
+func (p *Problem) omitUnreserved() {
+	p.Topics = cluster.WithThroughput(p.Topics, slices.Concat(p.UnknownRates.Open, p.UnknownRates.Small), 0)
+	p.UnknownRates = cluster.UnknownRatesOf(p.Topics)
+	// A compacted topic without a number of keys never settles, and the solver would ask for a horizon. Any horizon will do for the
+	// reservation, and the service's rules ask for the keys if the data may not fit.
+	keepsGrowing := func(t cluster.Topic) bool {
+		return p.Written(&t) && !cluster.LogOf(p.Topics, &t).Delete && !p.Topics.TopicInput(&t).IsSet("record.keys")
+	}
+	if p.Topics.Horizon == 0 && slices.ContainsFunc(p.Topics.Topics, keepsGrowing) {
+		p.Topics.Horizon = units.Day
+		p.InventedHorizon = true
+	}
+}
+
+// OrdersVolumes reports whether the answer is a disk size for self-managed brokers.
+func (p *Problem) OrdersVolumes() bool { return p.Target == Disk && p.Service.Offer == nil }
+
+// OrdersReservation reports whether the answer is the storage of a service that reserves it by the size limits.
+func (p *Problem) OrdersReservation() bool {
+	return p.Target == Disk && p.Service.Limits.Scope == provider.ReservedStorage
+}
+
+// OrdersTotal reports whether the solved value leads to an order of a total storage.
+func (p *Problem) OrdersTotal() bool {
+	return p.Service.Offer != nil && provider.SellsTotalStorage(p.Service.Offer.ID) && p.Target.IsHardware()
+}
+
+// OrdersNothing reports whether the question is how much a service stores that has no disk or storage to order.
+func (p *Problem) OrdersNothing() bool {
+	return p.Target == Disk && p.Service.Offer != nil && p.Service.Limits.Scope == provider.NoStorage
+}
+
+// SolvesThroughLimits reports whether the question is of that kind.
+func (p *Problem) SolvesThroughLimits() bool {
+	return (p.Target == Retention || p.Target == Throughput) && p.Service.Limits.Scope == provider.ReservedStorage
+}
+
+// LimitsReservation reports whether the size limit must fit a service's reserved storage, and not a disk.
+func (p *Problem) LimitsReservation() bool {
+	return p.Target == SizeLimit && p.Service.Limits.Scope == provider.ReservedStorage && !p.LimitsByTime() || p.SolvesThroughLimits()
+}
+
+// LeavesRetentionOpen reports whether the input has the storage and a throughput, but no retention time. Only the service's defaults then
+// decide the reservation.
+func (p *Problem) LeavesRetentionOpen() bool {
+	open := p.topicStates(false).open
+	return open && p.Service.Option("storage") != "" && !p.Input.IsChange
+}
+
+// IsCutByDefault reports whether the service's default retention.bytes deletes records before the user's own retention time ends.
+func (p *Problem) IsCutByDefault(d *cluster.Description, t *cluster.Topic) bool {
+	if !p.Service.IsDefault(t, "retention.bytes") || p.Service.IsDefault(t, "retention.ms") {
+		return false
+	}
+	return fit.IsCutBySize(cluster.InputOf(d, t), p.Written(t))
+}

@@ -1,0 +1,75 @@
+package problem
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/cluster"
+)
+
+// This file removes the scheduled changes that would replace the solved value during the simulation.
+
+// isSolved reports whether a setting is the retention that is solved for.
+func (p *Problem) isSolved(setting core.Pair) bool {
+	row, _, _ := core.SettingOf(setting.Key)
+	key := strings.TrimPrefix(row.Key, "local.")
+	return p.Target == Retention && key == "retention.ms" || p.Target == SizeLimit && key == "retention.bytes"
+}
+
+// changesBesideSolved returns the steps of a cluster without the solved setting of the varied topics. The other settings of a step
+// stay, and so does its effect on the other topics.
+func (p *Problem) changesBesideSolved(changes []cluster.Change) (kept []cluster.Change, dropped bool) {
+	for _, c := range changes {
+		set, _ := c.Do.(cluster.Set)
+		if !slices.ContainsFunc(set.Settings, p.isSolved) {
+			kept = append(kept, c)
+			continue
+		}
+		others := slices.DeleteFunc(slices.Clone(set.Settings), p.isSolved)
+		if len(others) > 0 {
+			kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: set.Topic, Settings: others}, Place: c.Place})
+		}
+		for i := range p.Topics.Topics {
+			switch t := &p.Topics.Topics[i]; {
+			case !cluster.StepApplies(set, t):
+			case slices.Contains(p.Varied, i):
+				dropped = true
+			default:
+				kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: t.Name, Settings: set.Settings}, Place: c.Place})
+			}
+		}
+	}
+	return kept, dropped
+}
+
+// dropSolvedSteps removes the solved setting from the setting steps of the varied topics, and reports whether one had it.
+func (p *Problem) dropSolvedSteps() (dropped bool) {
+	isSolved := func(field string) bool {
+		key, _, _ := strings.Cut(field, "=")
+		return p.isSolved(core.Pair{Key: key})
+	}
+	for _, i := range p.Varied {
+		t := &p.Topics.Topics[i]
+		text, _ := p.Topics.TopicInput(t).Given("steps")
+		var kept []string
+		changed := false
+		for step := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {
+			fields := strings.Fields(step)
+			if !slices.ContainsFunc(fields, isSolved) {
+				kept = append(kept, step)
+				continue
+			}
+			fields = slices.DeleteFunc(fields, isSolved)
+			if len(fields) > 1 { // the first field is the time
+				kept = append(kept, strings.Join(fields, " "))
+			}
+			changed = true
+		}
+		if changed {
+			_ = t.Set("steps", strings.Join(kept, ";")) // the remaining steps were valid
+			dropped = true
+		}
+	}
+	return dropped
+}

@@ -1,0 +1,112 @@
+package problem
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/model/limit"
+)
+
+// This file asks for the throughput of the topics that nothing else bounds.
+
+// checkThroughput requires a throughput, a measured size or a size limit for every topic whose throughput is not solved for.
+func (p *Problem) checkThroughput() error {
+	if p.Target == SizeLimit && cluster.HasDivisible(p.Topics) {
+		return scenario.InputError("partitions", "retention.bytes applies per partition; set partitions to the number that disk.used is for")
+	}
+	if p.Target == SizeLimit { // the solved limit bounds the topics at any throughput
+		return nil
+	}
+	solved := p.Target == Throughput && !p.UnknownRates.Others // the throughput of the topics without one is the answer
+	scalable := p.UnknownRates.Scalable()
+	const mostProblems = 10
+	var errs []error
+	var lacking []*cluster.Topic
+	// The question as a whole needs some load: a throughput, one that is solved for, or a size limit.
+	known := p.UnknownRates.Others || slices.ContainsFunc(p.Topics.Topics, func(t cluster.Topic) bool { return p.Written(&t) })
+	solvable := solved && scalable != nil
+	hasLoad := known || solvable || p.UnknownRates.Limited != nil || p.holdsTodaysData()
+	// Open are the topics with neither a throughput nor a size limit. Limited have only a size limit.
+	for _, t := range p.UnknownRates.Open {
+		hasSize := t.Present != nil || (solved && slices.Contains(scalable, t)) // it is measured, or follows from the answer
+		if hasSize || hasLoad && p.GrowsByUnknownKeys(t) || len(errs) == mostProblems {
+			continue
+		}
+		if !solved {
+			lacking = append(lacking, t)
+			continue
+		}
+		// Its throughput is solved for, but nothing limits its size at any throughput.
+		problem := &cluster.Problem{Topic: t.Name}
+		log, prefix := cluster.LogOf(p.Topics, t), p.PrefixOf(t)
+		if log.Compact {
+			problem = p.AskForKeys(t.Name)
+		} else {
+			problem.Setting = "retention.ms"
+			problem.Text = fmt.Sprintf("topic %q has unlimited retention, so any throughput fills the disk; set %sretention.ms or %sretention.bytes, "+
+				"or set horizon to size for a fixed time", t.Name, prefix, prefix)
+		}
+		errs = append(errs, problem)
+	}
+	if lacking != nil {
+		return p.askForThroughput(lacking)
+	}
+	switch {
+	case errs != nil || hasLoad || p.hasOnlyCompactedSizes() && p.Disk > 0 && p.Brokers > 0 && p.Question.For == "":
+		return errors.Join(errs...)
+	case solved && !p.UnknownRates.Any(): // no throughput is known, and none is missing
+		return scenario.InputError("retention.ms", "no topic is specified; set retention.ms, such as 7d, or pass a file with topics")
+	case p.UnknownRates.Any(): // the topics have only their present sizes
+		g := p.UnknownRates
+		g.Open = slices.Concat(g.Open, g.Limited)
+		return scenario.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", p.Units), "."))
+	}
+	return scenario.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
+		"a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)")
+}
+
+// holdsTodaysData reports whether the hardware for a change has something to hold, even if all producers stop.
+func (p *Problem) holdsTodaysData() bool {
+	delta := cluster.DeltaOf(p.Topics)
+	return delta != nil && delta.Start.Used > 0 && p.Target.IsHardware()
+}
+
+// askForThroughput returns one request for all topics that nothing bounds. Its examples are for the first.
+func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
+	t := topics[0]
+	log, prefix := cluster.LogOf(p.Topics, t), p.PrefixOf(t)
+	text := fmt.Sprintf("topic %q has no write throughput", t.Name)
+	if len(topics) > 1 {
+		text = fmt.Sprintf("%s have no write throughput", cluster.TopicList(cluster.NamesOf(topics)))
+	}
+	onlyCompacts := log.Compact && !log.Delete
+	if p.HasIgnoredSizeLimit(t) {
+		text = fmt.Sprintf("Kafka ignores retention.bytes on the compacted topic %q; %s", t.Name, text)
+	}
+	// Offer only the inputs that can bound this kind of topic.
+	ways := []string{fmt.Sprintf("a rate (%stopic.produce=5MB/s)", prefix)}
+	isOfTool := strings.HasPrefix(prefix, "_") // such as _schemas, which is small, and whose throughput nobody knows
+	if log.Delete && !isOfTool {
+		ways = append(ways, fmt.Sprintf("a daily volume (%stopic.produce=400GB/d)", prefix),
+			fmt.Sprintf("a measured size (%stopic.size=2TB)", prefix), fmt.Sprintf("a size limit (%sretention.bytes)", prefix))
+	} else if log.Compact && !p.Topics.TopicInput(t).IsSet("record.keys") {
+		ways[0] = fmt.Sprintf("%s and the number of keys (%stopic.keys=1M)", ways[0], prefix)
+	}
+	if isOfTool || onlyCompacts && prefix != "" { // that is enough for a small one
+		ways = slices.Insert(ways, 0, fmt.Sprintf("its size today (%stopic.size=5MB)", prefix))
+	}
+	text += "; " + fmt.Sprintf("set %s", textfmt.Or(ways))
+	// For a single topic, a size per 1 MB/s is at least a partial answer. It is throughput × time, so it needs a retention time (limited),
+	// and does not hold if compaction removes records.
+	size, limited := limit.PerThroughput(log, cluster.CheckInterval(p.Topics, t), int64(t.Replication))
+	if limited && !log.Compact && !isOfTool && len(topics) == 1 {
+		text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster, plus up to %s of whole segments",
+			p.Units.Size(size), p.Units.Size(limit.WholeSegments(log, int64(t.Partitions*t.Replication))))
+	}
+	return &cluster.Problem{Setting: "topic.produce", Topic: t.Name, Text: text}
+}

@@ -1,0 +1,3 @@
+package search
+
+import _ "github.com/partsize/partsize/calc/internal/base/testseed"
