@@ -7,8 +7,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc/internal/base/memo"
+	"github.com/partsize/partsize/calc/internal/base/testseed"
 )
 
 func TestALargeTrialHasTheSameSizesAndIsForgotten(t *testing.T) {
@@ -27,4 +29,59 @@ func TestALargeTrialHasTheSameSizesAndIsForgotten(t *testing.T) {
 	assert.Equal(t, kept, trial)
 	assert.NotSame(t, &trial.Profiles[0].High[0], &kept.Profiles[0].High[0], "a trial adds nothing to the table")
 	assert.Same(t, &kept.Profiles[0].High[0], &next.Profiles[0].High[0], "a trial reads the table")
+}
+
+// logUnder simulates one partition with some settings and a size limit, which may be "".
+func logUnder(t require.TestingT, kBPerSecond int, settings, limit string) simulated {
+	if limit != "" {
+		settings += fmt.Sprintf(`,"retention.bytes":%q`, limit)
+	}
+	d, err := Decode([]byte(describe(fmt.Sprintf(`{"name":"t","produce":"%dkB/s","settings":{"retention.ms":"1d",%s}}`, kBPerSecond, settings), "")))
+	require.NoError(t, err)
+	r, err := topicsOfWorkload(d, nil)
+	require.NoError(t, err)
+	return r.classes[0].simulated
+}
+
+func TestALogBelowItsSizeLimitIsSimulatedOnce(t *testing.T) {
+	const growing = `"produce.growth":"8%"` // from 86 GB per day
+	memo.ClearAll()
+	first := logUnder(t, 1000, growing, "200GB")
+	for limit, isShared := range map[string]bool{"300GB": true, "-1": true, "": true, "50GB": false} {
+		log := logUnder(t, 1000, growing, limit)
+		assert.Equal(t, isShared, &first.high[0] == &log.high[0], limit)
+		assert.Equal(t, isShared, log.load.Bytes > 80e9, limit)
+	}
+}
+
+func TestALogDoesNotDependOnTheSizeLimitsBeforeIt(t *testing.T) {
+	kinds := []string{
+		`"produce.daily":"50,100,150,100"`,
+		`"produce.growth":"20%"`,
+		`"produce.growth":"20%","segment.ms":"1h","overhead":"10%"`,
+		`"topic.peak":"9MB/s","segment.bytes":"100MB"`,
+		`"produce.stop":"4d"`,
+		`"segment.jitter.ms":"10min","segment.ms":"1h"`,
+		`"cleanup.policy":"compact","record.keys":"100000"`,
+		`"cleanup.policy":"compact,delete","record.keys":"1000000"`,
+		`"cleanup.policy":"compact,delete","record.keys":"10000","produce.growth":"8%"`,
+		`"cleanup.policy":"compact,delete","produce.daily":"50,100,150,100"`,
+	}
+	testseed.CheckFew(t, 25, func(t *rapid.T) {
+		rate, kind := rapid.IntRange(10, 2000).Draw(t, "kB/s"), rapid.SampledFrom(kinds).Draw(t, "kind")
+		memo.ClearAll()
+		peak := int64(logUnder(t, rate, kind, "").largestLog)
+		limit := func(name string) string { // around the peak, where a mistake would show
+			if percent := rapid.SampledFrom([]int64{0, 50, 90, 99, 100, 101, 110, 200, 2000}).Draw(t, name); percent > 0 {
+				return fmt.Sprint(peak*percent/100 + rapid.Int64Range(0, 1).Draw(t, "more"))
+			}
+			return ""
+		}
+		earlier, own := limit("earlier"), limit("own")
+		memo.ClearAll()
+		alone := logUnder(t, rate, kind, own)
+		memo.ClearAll()
+		logUnder(t, rate, kind, earlier)
+		require.Equal(t, alone, logUnder(t, rate, kind, own))
+	})
 }
