@@ -61,7 +61,7 @@ func Pose(in *scenario.Scenario, q Question, meter *progress.Meter) (*Problem, e
 		return p, errors.Join(p.checkThroughput(), targetErr)
 	}
 	p.autoscale(c)
-	p.applyDefaults(c.Goals)
+	p.applyDefaults(c.Survive != "")
 	p.simplifyTopics()
 	p.weighKeys(meter)
 	return p, errors.Join(p.checkCluster(), p.checkService())
@@ -158,12 +158,12 @@ func (p *Problem) autoscale(c *scenario.Cluster) {
 }
 
 // applyDefaults fills in and lists the constraints that were not specified.
-func (p *Problem) applyDefaults(given scenario.Goals) {
+func (p *Problem) applyDefaults(hasSurvive bool) {
 	if p.Usage == 0 {
 		p.Usage, p.ReservesInternal = usage.DefaultMaxUsage, true
 		p.assume("max.disk.usage", fmt.Sprintf("%d%%", p.MaxUsage()/100), "The rest of the disk is headroom, and holds the internal topics.")
 	}
-	if given.Survive == "" {
+	if !hasSurvive {
 		p.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
 	}
 	if p.Racks == 0 && p.Service.Limits.Zones > 0 { // the service spreads its brokers over availability zones

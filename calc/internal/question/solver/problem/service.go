@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -25,7 +25,7 @@ func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
 		return false
 	}
 	hasOneDisk := c.Service.Limits.Scope == provider.InstanceStorage
-	describesBrokers := slices.ContainsFunc(c.Typed, func(p core.Pair) bool { return p.Key == string(Brokers) || p.Key == string(Disk) && !hasOneDisk })
+	describesBrokers := names.HasKey(c.Typed, string(Brokers)) || names.HasKey(c.Typed, string(Disk)) && !hasOneDisk
 	if c.Service.PerBroker() { // the customer chooses the brokers and their disks, so every target applies
 		return true
 	}

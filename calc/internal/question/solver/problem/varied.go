@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -137,7 +138,7 @@ func (p *Problem) chooseVaried() error {
 		}
 		deleting = append(deleting, i)
 		// A service's default is stored among the topic's settings, but is not the user's choice.
-		if p.Service.IsDefault(t, key) || !slices.ContainsFunc(t.Settings, func(p core.Pair) bool { return p.Key == key }) {
+		if p.Service.IsDefault(t, key) || !names.HasKey(t.Settings, key) {
 			inherited = append(inherited, i)
 		}
 		for _, p := range p.Input.Settings {

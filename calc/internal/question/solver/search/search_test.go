@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem/problemtest"
@@ -91,6 +92,7 @@ func TestOnlyASmallDiskGivesUpTheReserve(t *testing.T) {
 }
 
 func TestATopicWithoutASteadyStateHasItsCause(t *testing.T) {
+	testsize.Slow(t)
 	t.Parallel()
 	const tiered = "remote.storage.enable=true local.retention.ms=1h "
 	for settings, want := range map[string]GrowthCause{
