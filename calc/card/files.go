@@ -36,7 +36,7 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 	}
 	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread", scenario.TodayOption),
 		options.Only("volumes").With(scenario.TodayKey, options.Get(scenario.TodayOption)))
-	inLink := scenario.Input{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
+	inLink := scenario.Request{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
 	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool {
 		return b.View == Metadata && isOfMetadata(p)
 	})

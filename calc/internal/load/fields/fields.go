@@ -189,7 +189,7 @@ func (form Form) valueOf(f Field) string {
 	case value != "":
 		return Readable(f.Key, value)
 	case f.Key == "disk" && len(scenario.TotalStorage(settings)) > 0:
-		if shared := scenario.Load(scenario.Input{}.WithDocument(d)).Input.SharedDisk(); shared != "" {
+		if shared := scenario.Load(scenario.Request{Plan: &d}).Input.SharedDisk(); shared != "" {
 			return shared
 		}
 	}

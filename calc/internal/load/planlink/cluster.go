@@ -23,14 +23,15 @@ type Cluster struct {
 
 // LoadCluster adds the cluster of a link to an input. If hasFiles is true, files define the brokers and the topics, and
 // the link has only their defaults.
-func LoadCluster(state link.State, in scenario.Input, hasFiles bool) *Cluster {
+func LoadCluster(state link.State, in scenario.Request, hasFiles bool) *Cluster {
 	state = state.With(link.View, link.ClusterView)
 	disk, _ := state.Settings.Given("disk")
 	disk = cmp.Or(link.ClusterOption(state.Options, link.ClusterSize), disk)
 	units := format.Choose(func(key string) (string, bool) { return disk, key == "disk" }).For(0, format.Decimal)
 	c := &Cluster{Decimal: units == format.Decimal}
 	if hasFiles {
-		c.Scenario = scenario.Load(in.WithLinkDefaults(state))
+		in.LinkDefaults = &state
+		c.Scenario = scenario.Load(in)
 		c.Description = c.Scenario.Input.Defaults.Description
 		c.Problems = c.Scenario.Input.Defaults.Problems
 		c.Warnings = c.Scenario.Input.Defaults.Warnings
@@ -38,8 +39,8 @@ func LoadCluster(state link.State, in scenario.Input, hasFiles bool) *Cluster {
 	}
 
 	d := withDefaultsOfView(Read(state))
-	in.FieldOfLink = fieldsOf(state, d)
-	c.Scenario = scenario.Load(in.WithDocument(d))
+	in.Plan, in.FieldOfLink = &d, fieldsOf(state, d)
+	c.Scenario = scenario.Load(in)
 	described, err := c.Scenario.Cluster()
 	if err == nil {
 		described.ShareStorage()

@@ -10,30 +10,23 @@ import (
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// Sizing is the question of a link's Sizing view.
-type Sizing struct {
-	Input scenario.Input // the plan
-	// Example reports that a lone topic has an example throughput, because nothing else decides the question.
-	Example bool
-}
-
-// ReadSizing returns the question for a link with valid settings. Without [link.SolveFor], it asks for the disk size, or
-// for the throughput if there is a disk size and no topic has a throughput or a measured size.
-func ReadSizing(settings, options link.Pairs) Sizing {
+// ReadSizing returns the plan for the Sizing view of a link with valid settings. Without [link.SolveFor], it asks for the disk size, or
+// for the throughput if there is a disk size and no topic has a throughput or a measured size. A lone topic gets an example
+// throughput if nothing else decides the question.
+func ReadSizing(settings, options link.Pairs) scenario.Request {
 	state := link.State{Settings: link.Input(settings), Options: options.With(link.View, link.SizingView)}
 	d := Read(state)
-	q := Sizing{Input: scenario.Input{}.WithDocument(d)}
-	q.Input.FieldOfLink = fieldsOf(state, d)
+	request := scenario.Request{Plan: &d, FieldOfLink: fieldsOf(state, d)}
 
 	main, _ := core.NewScenario(state.Settings)
 	_, isLimited := limit.OfReplica(main.Log())
-	q.Example = d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
+	needsExample := d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
 		(d.Question == "disk" || d.Question == "brokers")
-	if q.Example {
-		q.Input.Settings = append(q.Input.Settings, core.Pair{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")})
-		q.Input.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
+	if needsExample {
+		request.Examples = []core.Pair{{Key: d.Topics[0].Label() + ":produce", Value: main.Input().Get("produce")}}
+		request.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
 	}
-	return q
+	return request
 }
 
 // reservesStorage reports whether the service of a link counts the settings of a topic, and not its data.

@@ -190,7 +190,7 @@ func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenari
 			return read(sources, options)
 		}
 	}
-	return scenario.Load(in)
+	return in.Scenario()
 }
 
 // asRunning is [withFiles] with the values of the running cluster in place of those of the files.
@@ -201,7 +201,7 @@ func asRunning(in scenario.Input, state, files []cluster.File, running *scenario
 	}
 	newSide(s, files).takeRunningValues(running)
 	in.Files, in.Inventory = s.Input.Files, s.Input.Inventory
-	return scenario.Load(in)
+	return in.Scenario()
 }
 
 func newSide(s *scenario.Scenario, files []cluster.File) *side {

@@ -23,11 +23,11 @@ type Ambiguity struct {
 }
 
 // noteAmbiguity records a typed setting if its reading has another meaning. topic is "TOPIC:" or "".
-func (in *Input) noteAmbiguity(typed core.Pair, topic string, r notation.Reading, doubt string) {
-	if other := r.OtherMeaning(); other.Key != "" {
-		in.words.ambiguous = append(slices.Clip(in.words.ambiguous), Ambiguity{
+func (r *reader) noteAmbiguity(typed core.Pair, topic string, reading notation.Reading, doubt string) {
+	if other := reading.OtherMeaning(); other.Key != "" {
+		r.in.words.ambiguous = append(slices.Clip(r.in.words.ambiguous), Ambiguity{
 			Text: textfmt.Shown(typed.Key) + "=" + textfmt.Shown(typed.Value), Doubt: doubt,
-			Other: []core.Pair{{Key: topic + other.Key, Value: other.Value}}, read: core.Pair{Key: topic + r.Key, Value: r.Value},
+			Other: []core.Pair{{Key: topic + other.Key, Value: other.Value}}, read: core.Pair{Key: topic + reading.Key, Value: reading.Value},
 		})
 	}
 }

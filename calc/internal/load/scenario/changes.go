@@ -30,10 +30,10 @@ func cutFactors(settings []core.Pair) (rest []core.Pair, factors map[string]clus
 	return rest, factors
 }
 
-// readChanges notes the factors of a change, and the topics that it adds to a baseline. A throughput of its own replaces a topic's factor.
-func (in *Input) readChanges(baseline *Scenario, settings []core.Pair, factors map[string]cluster.Factor) {
+// noteChangedTopics notes the factors of a change, and the topics that it adds to a baseline. A throughput of its own replaces a topic's factor.
+func (r *reader) noteChangedTopics(settings []core.Pair, factors map[string]cluster.Factor) {
 	all := map[string]cluster.Factor{}
-	maps.Copy(all, in.factors)
+	maps.Copy(all, r.in.factors)
 	var named []string
 	for _, p := range settings {
 		name, key, isNamed := names.CutTopic(p.Key)
@@ -49,17 +49,17 @@ func (in *Input) readChanges(baseline *Scenario, settings []core.Pair, factors m
 			all[name] = cluster.Factor{Num: 1, Den: 1}
 		}
 	}
-	in.factors = all
-	named = append(named, baseline.reserving(settings)...)
+	r.in.factors = all
+	named = append(named, r.baseline.reserving(settings)...)
 	if named == nil {
 		return
 	}
-	today := baseline.mergeAll(false).Description.Topics
+	today := r.baseline.mergeAll(false).Description.Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !baseline.Input.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
-		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(in.added, name) {
-			in.added = append(slices.Clip(in.added), name)
+		isMeant := !r.baseline.Input.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
+		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(r.in.added, name) {
+			r.in.added = append(slices.Clip(r.in.added), name)
 		}
 	}
 }
@@ -81,21 +81,21 @@ func (s *Scenario) reserving(settings []core.Pair) (topics []string) {
 }
 
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
-func (in *Input) rejectIncrements(changes []core.Pair) {
+func (r *reader) rejectIncrements(changes []core.Pair) {
 	for _, p := range changes {
 		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Key)), p.Value) {
-			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
+			r.in.reject(invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
 		}
 	}
 }
 
 // AddedTopics returns the topics that the changes of a scenario add.
-func (in *Input) AddedTopics() []string { return slices.Concat(in.newRows, in.added) }
+func (c *Change) AddedTopics() []string { return slices.Concat(c.newRows, c.added) }
 
 // Factors returns the multiples of today's throughput among the changes, as settings such as orders:throughput=2x.
-func (in *Input) Factors() (settings []core.Pair) {
-	for _, name := range slices.Sorted(maps.Keys(in.factors)) {
-		if f := in.factors[name]; f.Num != f.Den {
+func (c *Change) Factors() (settings []core.Pair) {
+	for _, name := range slices.Sorted(maps.Keys(c.factors)) {
+		if f := c.factors[name]; f.Num != f.Den {
 			settings = append(settings, core.Pair{Key: names.WithTopic(name, "throughput"), Value: notation.FactorText(f.Num, f.Den)})
 		}
 	}

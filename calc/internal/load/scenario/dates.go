@@ -58,8 +58,8 @@ func (in *Input) LoadDate() string {
 }
 
 // ScheduledOnDates reports whether the start of a load, and the end of a cut, were typed as dates.
-func (in *Input) ScheduledOnDates() (starts, ends bool) {
-	return in.starts != nil && !in.starts.date.IsZero(), !in.restore.date.IsZero()
+func (c *Change) ScheduledOnDates() (starts, ends bool) {
+	return c.starts != nil && !c.starts.date.IsZero(), !c.restore.date.IsZero()
 }
 
 // scannedAt returns the zero time without a scan.
@@ -89,12 +89,12 @@ func (in *Input) typedDates() (settings []core.Pair) {
 }
 
 // Schedule returns the start of a load and the end of a cut as they were typed: a date stays a date.
-func (in *Input) Schedule() (settings []core.Pair) {
-	if in.starts != nil {
-		settings = append(settings, core.Pair{Key: cluster.InKey, Value: in.starts.text()})
+func (c *Change) Schedule() (settings []core.Pair) {
+	if c.starts != nil {
+		settings = append(settings, core.Pair{Key: cluster.InKey, Value: c.starts.text()})
 	}
-	if in.restore.ends() {
-		settings = append(settings, core.Pair{Key: cluster.RestoreKey, Value: in.restore.text()})
+	if c.restore.ends() {
+		settings = append(settings, core.Pair{Key: cluster.RestoreKey, Value: c.restore.text()})
 	}
 	return settings
 }
@@ -103,19 +103,19 @@ func (in *Input) Schedule() (settings []core.Pair) {
 func (in *Input) HorizonDate() string { return calendar.Text(in.horizonDate) }
 
 // withoutDayOfFigures notes [planfile.DayKey], and returns the plan without it. An argument with the usage of the disks is of today.
-func (in *Input) withoutDayOfFigures(d planfile.Document) planfile.Document {
+func (r *reader) withoutDayOfFigures(d planfile.Document) planfile.Document {
 	day := strings.TrimSpace(d.Cluster.Get(planfile.DayKey))
 	if day == "" {
 		return d
 	}
 	if calendar.Parse(day).IsZero() {
 		problem := invalid(core.Pair{Key: planfile.DayKey, Value: day}, "is not a date", "use the day on which today's figures were entered, as YYYY-MM-DD")
-		in.unreadable = append(slices.Clip(in.unreadable), problem)
-	} else if in.DayOfFigures == "" {
-		in.DayOfFigures = day
+		r.in.reject(problem)
+	} else if r.in.DayOfFigures == "" {
+		r.in.DayOfFigures = day
 	}
-	if in.Day != "" && !in.InBlock && valueOf(in.Settings, UsedKey) != "" {
-		in.DayOfFigures = in.Day
+	if r.in.Day != "" && !r.in.InBlock && valueOf(r.in.Settings, UsedKey) != "" {
+		r.in.DayOfFigures = r.in.Day
 	}
 	d.Cluster = d.Cluster.Without(planfile.DayKey)
 	return d
@@ -136,36 +136,41 @@ func isHorizon(key string) bool {
 }
 
 // isDatedHorizon reports whether a setting is a horizon that is meant as a date, in any spelling.
-func (in *Input) isDatedHorizon(p core.Pair) bool {
+func (r *reader) isDatedHorizon(p core.Pair) bool {
 	mayBeDate := strings.ContainsAny(p.Value, "0123456789") && len(p.Value) >= len("1.1.27") // most values need no further test
-	return mayBeDate && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !in.isStored() && bareDate.MatchString(p.Value))
+	return mayBeDate && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
 }
 
 // withHorizonInDays turns the date of a horizon into the time until then.
-func (in *Input) withHorizonInDays(settings []core.Pair) []core.Pair {
+func (r *reader) withHorizonInDays(settings []core.Pair) []core.Pair {
 	for i, p := range slices.Backward(settings) {
-		if p.Key != horizonKey || !in.isDatedHorizon(p) {
+		if p.Key != horizonKey || !r.isDatedHorizon(p) {
 			continue
 		}
 		date := calendar.Parse(p.Value)
 		problem := invalid(p, "is not a valid date", "use YYYY-MM-DD, or a time such as 1y")
 		if !date.IsZero() {
-			problem = in.checkDate(p)
+			problem = r.in.checkDate(p)
 		}
-		days := in.Calendar().Until(date)
+		days := r.in.Calendar().Until(date)
 		if problem == nil && days <= 0 {
 			problem = invalid(p, "leaves no time to plan for", "use a later date")
 		}
 		if settings = slices.Clone(settings); problem != nil {
-			in.unreadable, settings = append(slices.Clip(in.unreadable), problem), slices.Delete(settings, i, i+1)
+			r.in.reject(problem)
+			settings = slices.Delete(settings, i, i+1)
 		} else {
-			settings[i].Value, in.horizonDate = inDays(days), date
+			settings[i].Value, r.in.horizonDate = inDays(days), date
 		}
 	}
-	if !in.horizonDate.IsZero() && valueOf(settings, horizonKey) != inDays(in.Calendar().Until(in.horizonDate)) { // a change has replaced it
+	return settings
+}
+
+// forgetHorizonDate drops the date if a change or a question has replaced the horizon.
+func (in *Input) forgetHorizonDate() {
+	if !in.horizonDate.IsZero() && valueOf(in.Settings, horizonKey) != inDays(in.Calendar().Until(in.horizonDate)) {
 		in.horizonDate = calendar.Day{}
 	}
-	return settings
 }
 
 func inDays(t units.Millis) string { return fmt.Sprintf("%dd", int64(t/units.Day)) } //text:no
@@ -186,7 +191,7 @@ func (in *Input) checkDate(p core.Pair) *units.FieldError {
 	return nil
 }
 
-// scheduleProblems returns the problems of the dates in [Input.Schedule].
+// scheduleProblems returns the problems of the dates in [Change.Schedule].
 func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 	for _, p := range in.typedDates() {
 		if p.Key == horizonKey {
@@ -210,23 +215,23 @@ func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 }
 
 // warnOfAge says how old the figures of a stored plan are, and which of its dates have passed. A scan has its own warning about its age.
-func (in *Input) warnOfAge() {
-	c := in.Calendar()
-	if in.InBlock || c.Age() == 0 {
+func (r *reader) warnOfAge() {
+	c := r.in.Calendar()
+	if r.in.InBlock || c.Age() == 0 {
 		return
 	}
-	if in.scannedAt().IsZero() {
-		in.warn("today's figures are %s old, and all times count from %s; enter the current ones before you act", format.SpellOut(format.Duration(c.Age())), c.DayAfter(0))
+	if r.in.scannedAt().IsZero() {
+		r.in.warn("today's figures are %s old, and all times count from %s; enter the current ones before you act", format.SpellOut(format.Duration(c.Age())), c.DayAfter(0))
 	}
-	for _, p := range in.typedDates() {
+	for _, p := range r.in.typedDates() {
 		switch {
-		case !calendar.Parse(p.Value).Before(c.Today) || in.checkDate(p) != nil:
+		case !calendar.Parse(p.Value).Before(c.Today) || r.in.checkDate(p) != nil:
 		case p.Key == cluster.InKey:
-			in.warn("the start of the load, %s, has passed", p.Value)
+			r.in.warn("the start of the load, %s, has passed", p.Value)
 		case p.Key == cluster.RestoreKey:
-			in.warn("the day of the restore, %s, has passed", p.Value)
+			r.in.warn("the day of the restore, %s, has passed", p.Value)
 		default:
-			in.warn("the end of the time to plan for, %s, has passed", p.Value)
+			r.in.warn("the end of the time to plan for, %s, has passed", p.Value)
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 )
 
 func withSettings(settings string) *Scenario {
-	var in Input
+	var in Request
 	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
 		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})

@@ -27,16 +27,16 @@ type changedDirs struct {
 }
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
-func (in *Input) noteChangedDirs(baseline *Scenario, files []cluster.File, settings []core.Pair) {
+func (r *reader) noteChangedDirs(files []cluster.File, settings []core.Pair) {
 	if len(files) > 0 || names.HasKey(settings, "log.dirs", "volumes") {
-		in.dirs = changedDirs{from: baseline}
+		r.in.dirs = changedDirs{from: r.baseline}
 	}
 	if names.HasKey(settings, "disk") {
-		in.dirs = changedDirs{from: in.dirs.from, isChange: in.dirs.isChange, givesSize: true}
+		r.in.dirs = changedDirs{from: r.in.dirs.from, isChange: r.in.dirs.isChange, givesSize: true}
 	}
 }
 
-// notePlannedDirs is [Input.noteChangedDirs] for a plan, whose disk is the size of each log directory on both sides.
+// notePlannedDirs is [reader.noteChangedDirs] for a plan, whose disk is the size of each log directory on both sides.
 func (in *Input) notePlannedDirs(baseline *Scenario) {
 	old, now := baseline.Input.Document.Cluster, in.Document.Cluster
 	if in.dirs.from != nil || slices.Equal(old.Only("log.dirs", "volumes"), now.Only("log.dirs", "volumes")) {
@@ -93,7 +93,7 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 	if len(s.Input.Files) <= len(before.Input.Files) {
 		return false
 	}
-	added := Load(Input{Files: s.Input.Files[len(before.Input.Files):], Read: s.Input.Read})
+	added := Load(Request{Files: s.Input.Files[len(before.Input.Files):], Read: s.Input.Read})
 	return cluster.BrokersOf(added.mergeAll(false).Description).SmallestDir() > 0
 }
 

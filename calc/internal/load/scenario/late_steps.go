@@ -11,8 +11,8 @@ import (
 
 // rejectLateSteps refuses a step among some new settings that is further away than a load can be, because the simulation would run until
 // then. A horizon confirms that. Stored input keeps its answer.
-func (in *Input) rejectLateSteps(settings []core.Pair) {
-	if in.isStored() || names.HasKey(slices.Concat(in.Settings, settings), "horizon") {
+func (r *reader) rejectLateSteps(settings []core.Pair) {
+	if r.in.isStored() || names.HasKey(slices.Concat(r.in.Settings, settings), "horizon") {
 		return
 	}
 	for _, p := range settings {
@@ -22,7 +22,7 @@ func (in *Input) rejectLateSteps(settings []core.Pair) {
 		}
 		if steps := topic.ScheduledChanges(); len(steps) > 0 && steps[len(steps)-1].At > usage.LongestFill {
 			problem := fmt.Sprintf("has a step at %s, above the maximum of 10 years", steps[len(steps)-1].At.Text())
-			in.unreadable = append(slices.Clip(in.unreadable), invalid(p, problem, "use an earlier time, or set horizon to simulate that far"))
+			r.in.reject(invalid(p, problem, "use an earlier time, or set horizon to simulate that far"))
 		}
 	}
 }

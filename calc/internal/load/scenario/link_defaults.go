@@ -18,18 +18,17 @@ type LinkDefaults struct {
 	Warnings    []string
 }
 
-// WithLinkDefaults returns the input with the defaults and the steps of a link, unless a file is a description.
-func (in Input) WithLinkDefaults(state link.State) Input {
+// addLinkDefaults adds the defaults and the steps of a link, unless a file is a description.
+func (r *reader) addLinkDefaults(state link.State) {
 	options := state.Options
-	in.Defaults = defaultsOfLink(state)
-	in.Warnings = slices.Concat(in.Warnings, in.Defaults.Warnings)
-	in.rules = rulesOfLink(options)
-	in.Settings = slices.Concat(goalsOfLink(options), in.Settings)
-	for _, p := range in.Defaults.Problems {
-		in.Problems = append(slices.Clip(in.Problems), &units.FieldError{Key: p.Field, Problem: p.Text})
+	r.in.Defaults = defaultsOfLink(state)
+	r.in.Warnings = slices.Concat(r.in.Warnings, r.in.Defaults.Warnings)
+	r.in.rules = rulesOfLink(options)
+	r.in.Settings = slices.Concat(goalsOfLink(options), r.in.Settings)
+	for _, p := range r.in.Defaults.Problems {
+		r.in.Problems = append(slices.Clip(r.in.Problems), &units.FieldError{Key: p.Field, Problem: p.Text})
 	}
-	in.DirSize, in.Feed = options.Get(link.ClusterSize), options.Get(link.ClusterFeed)
-	return in
+	r.in.DirSize, r.in.Feed = options.Get(link.ClusterSize), options.Get(link.ClusterFeed)
 }
 
 func defaultsOfLink(state link.State) *LinkDefaults {

@@ -8,13 +8,13 @@ import (
 
 // enterListedSizes moves a value of disk with a size for each broker from some settings into the plan, because only that can hold one. It
 // returns the other settings.
-func (in *Input) enterListedSizes(settings []core.Pair) (others []core.Pair, isListed bool) {
+func (r *reader) enterListedSizes(settings []core.Pair) (others []core.Pair, isListed bool) {
 	list := valueOf(settings, "disk")
-	if in.Document == nil || planfile.DiskSizes(list) == nil {
+	if r.in.Document == nil || planfile.DiskSizes(list) == nil {
 		return settings, false
 	}
-	d := *in.Document
+	d := *r.in.Document
 	d.Cluster = d.Cluster.With("disk", list)
-	in.Document = &d
+	r.in.Document = &d
 	return link.Pairs(settings).Without("disk"), true
 }

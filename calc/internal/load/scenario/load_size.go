@@ -20,8 +20,8 @@ import (
 // usualLoadTime is how long that takes, unless the topic has a [cluster.ForKey].
 const usualLoadTime = units.Hour
 
-// sizesAsLoads replaces the size of each new topic that has no throughput by a throughput that ends. today is the scenario before the changes.
-func (in *Input) sizesAsLoads(today *Scenario, changes []core.Pair) []core.Pair {
+// sizesAsLoads replaces the size of each new topic that has no throughput by a throughput that ends.
+func (r *reader) sizesAsLoads(changes []core.Pair) []core.Pair {
 	for i, p := range changes {
 		name, key, isNamed := names.CutTopic(p.Key)
 		if !isNamed || slices.Contains(loadsIn(changes), name) {
@@ -42,22 +42,22 @@ func (in *Input) sizesAsLoads(today *Scenario, changes []core.Pair) []core.Pair 
 		} else {
 			load = append(load, lasts)
 		}
-		added := today.With(nil, load) // only that shows whether the topic is new, and its replicas
+		added := r.baseline.With(nil, load) // only that shows whether the topic is new, and its replicas
 		topics := added.mergeAll(false).Description.Topics
 		k := slices.IndexFunc(topics, func(t cluster.Topic) bool { return t.Name == name })
-		if k < 0 || !slices.Contains(added.Input.added, name) || slices.Contains(today.Input.added, name) {
+		if k < 0 || !slices.Contains(added.Input.added, name) || slices.Contains(r.baseline.Input.added, name) {
 			continue
 		}
 		load[i].Value = throughputOfLoad(int64(size), topics[k].Replication, lasts)
-		in.loadSizes = append(slices.Clip(in.loadSizes), core.Pair{Key: name, Value: p.Value})
-		return in.sizesAsLoads(today, load)
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), core.Pair{Key: name, Value: p.Value})
+		return r.sizesAsLoads(load)
 	}
 	return changes
 }
 
-// rowsAsLoads is [Input.sizesAsLoads] for the new topics of a plan. Only a size with one of the durations is a load: without one, it is the
+// rowsAsLoads is [reader.sizesAsLoads] for the new topics of a plan. Only a size with one of the durations is a load: without one, it is the
 // size that a topic keeps.
-func (in *Input) rowsAsLoads(d planfile.Document, durations []core.Pair) planfile.Document {
+func (r *reader) rowsAsLoads(d planfile.Document, durations []core.Pair) planfile.Document {
 	resolved, added := d.Resolved(), planfile.NewRows(d)
 	d.Topics = slices.Clone(d.Topics)
 	for i, row := range d.Topics {
@@ -70,14 +70,14 @@ func (in *Input) rowsAsLoads(d planfile.Document, durations []core.Pair) planfil
 		replicas := countOf(cmp.Or(resolved.Topics[i].Settings.Get(conf.ReplicationFactor.String()), d.Cluster.Get("default.replication.factor")))
 		if replicas < 1 {
 			problem := invalid(core.Pair{Key: names.WithTopic(name, conf.TopicSize.String()), Value: typed}, "counts all replicas", "add the replication factor of the topic")
-			in.unreadable = append(slices.Clip(in.unreadable), problem)
+			r.in.reject(problem)
 		}
 		size, isValid := core.ParseAmount(conf.TopicSize, typed)
 		if isValid { // otherwise it stays, and is reported
 			row.Settings = row.Settings.Without(conf.TopicSize.String())
 		}
 		d.Topics[i].Settings = row.Settings.With(conf.TopicProduce.String(), throughputOfLoad(int64(size), replicas, lasts))
-		in.loadSizes = append(slices.Clip(in.loadSizes), core.Pair{Key: name, Value: typed})
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), core.Pair{Key: name, Value: typed})
 	}
 	return d
 }
@@ -90,4 +90,4 @@ func throughputOfLoad(size int64, replicas int, lasts core.Pair) string {
 }
 
 // SizeOfLoad returns the size that a new topic is loaded with, as it was typed, or "" if it has a throughput instead.
-func (in *Input) SizeOfLoad(topic string) string { return valueOf(in.loadSizes, topic) }
+func (c *Change) SizeOfLoad(topic string) string { return valueOf(c.loadSizes, topic) }

@@ -14,16 +14,16 @@ import (
 )
 
 // withoutEndOfLongerRetention refuses a for or a restore that can only be meant to end a longer retention time, and returns the other
-// changes. Only a step ends that, because it deletes records. today is the scenario before the changes.
-func (in *Input) withoutEndOfLongerRetention(today *Scenario, changes []core.Pair) []core.Pair {
+// changes. Only a step ends that, because it deletes records.
+func (r *reader) withoutEndOfLongerRetention(changes []core.Pair) []core.Pair {
 	isEnd := func(p core.Pair) bool {
 		return isDuration(p) && loadsIn(changes) == nil || isRestore(p) && p.Value != Never
 	}
 	i := slices.IndexFunc(changes, isEnd)
-	if i < 0 || today.base != nil || today.Input.plan != nil { // an earlier change may have a load or a cut
+	if i < 0 || r.baseline.base != nil || r.baseline.Input.plan != nil { // an earlier change may have a load or a cut
 		return changes
 	}
-	raised, old, isLonger := today.onlyLonger(changes)
+	raised, old, isLonger := r.baseline.onlyLonger(changes)
 	if !isLonger {
 		return changes
 	}
@@ -32,7 +32,7 @@ func (in *Input) withoutEndOfLongerRetention(today *Scenario, changes []core.Pai
 		after = lasts.Text()
 	}
 	hint := fmt.Sprintf("use '%ssteps=%s %s=%s', which deletes the older records then", names.TopicPrefix(raised.Key), after, names.WithoutTopic(raised.Key), old.Text())
-	in.unreadable = append(slices.Clip(in.unreadable), invalid(changes[i], "does not end a longer retention", hint))
+	r.in.reject(invalid(changes[i], "does not end a longer retention", hint))
 	return without(changes, func(p core.Pair) bool { return isEnd(p) || isStart(p) })
 }
 

@@ -34,13 +34,13 @@ func (t typedTopics) all() []string {
 
 // createNamedTopics adds a topic for each name in the settings, unless other input lists the topics. An unknown name is then more
 // likely a misspelling, and the merge reports it.
-func (in *Input) createNamedTopics(settings []core.Pair) {
-	isListed := in.Document != nil || in.link != nil || in.Defaults != nil || int64(len(in.Topics)) > in.words.equalTopics
-	if in.loaded || isListed || in.filesMayHaveTopics() || names.HasKey(settings, "topic.name") {
+func (r *reader) createNamedTopics(settings []core.Pair) {
+	isListed := r.in.Document != nil || r.in.link != nil || r.in.Defaults != nil || int64(len(r.in.Topics)) > r.in.words.equalTopics
+	if r.baseline != nil || isListed || r.in.filesMayHaveTopics() || names.HasKey(settings, "topic.name") {
 		return
 	}
 	topicNames := without(namesIn(settings), func(name string) bool {
-		return slices.Contains(in.Topics, name) || cluster.ResemblesInternal(name)
+		return slices.Contains(r.in.Topics, name) || cluster.ResemblesInternal(name)
 	})
 	existing := without(topicNames, func(name string) bool { // the merge creates the others after the log directory is added
 		return names.HasKey(settings, cluster.AddDirKey) && names.HasKey(settings, name+":partitions")
@@ -48,11 +48,11 @@ func (in *Input) createNamedTopics(settings []core.Pair) {
 	if len(existing) == 0 {
 		return
 	}
-	in.typedTopics = typedTopics{names: existing, files: len(in.Files)}
-	if len(in.Topics) == 0 && !slices.Contains(topicNames, cluster.DefaultTopic) {
-		in.typedTopics.addUnnamed(settings, topicNames, in.KafkaDefaults)
+	r.in.typedTopics = typedTopics{names: existing, files: len(r.in.Files)}
+	if len(r.in.Topics) == 0 && !slices.Contains(topicNames, cluster.DefaultTopic) {
+		r.in.typedTopics.addUnnamed(settings, topicNames, r.in.KafkaDefaults)
 	}
-	in.Topics = slices.Concat(in.Topics, in.typedTopics.all())
+	r.in.Topics = slices.Concat(r.in.Topics, r.in.typedTopics.all())
 }
 
 // filesMayHaveTopics is false if there are no files, or if they only configure the brokers.
@@ -128,7 +128,7 @@ func givenTo(settings []core.Pair, isMeant func(core.Pair) bool, topics ...strin
 	return named
 }
 
-// forgetNamedTopics undoes [Input.createNamedTopics] for input that has got files since, as each side of a pull request does.
+// forgetNamedTopics undoes [reader.createNamedTopics] for input that has got files since, as each side of a pull request does.
 func (in *Input) forgetNamedTopics() {
 	if len(in.Files) > in.typedTopics.files && in.typedTopics.names != nil {
 		in.Topics = without(in.Topics, func(name string) bool { return slices.Contains(in.typedTopics.all(), name) })

@@ -20,12 +20,14 @@ import (
 // This file has what the outputs in the files leave open.
 
 // Split returns the scenario's files with each paste split into its outputs.
-func (s *Scenario) Split() *observe.Files {
-	sources := cluster.Sources(s.Input.Files)
-	if s.Input.split != nil && s.Input.split.AreOf(sources) {
-		return s.Input.split
+func (s *Scenario) Split() *observe.Files { return s.Input.splitFiles() }
+
+func (in *Input) splitFiles() *observe.Files {
+	sources := cluster.Sources(in.Files)
+	if in.split != nil && in.split.AreOf(sources) {
+		return in.split
 	}
-	return observe.Split(sources, s.Input.Brokers)
+	return observe.Split(sources, in.Brokers)
 }
 
 // hasDescription reports whether a file describes a cluster. The inventory has the others, with an entry for each output.

@@ -110,12 +110,3 @@ func (o *Overlay) Preface() (text []byte) {
 	}
 	return text
 }
-
-// Edited returns the scenario of a changed input.
-func (s *Scenario) Edited(edit func(*Input)) *Scenario {
-	in := s.Input
-	edit(&in)
-	other := Load(in)
-	other.base = s.base
-	return other
-}

@@ -3,7 +3,6 @@ package scenario
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/core"
@@ -70,11 +69,11 @@ func (s *Scenario) checkPrices() {
 }
 
 // rejectOtherCurrency refuses a change whose price cannot be compared with today's.
-func (in *Input) rejectOtherCurrency(settings []core.Pair) {
-	problem := secondCurrency(in.Settings, settings)
-	if problem != nil && names.HasKey(settings, firstCurrency(in.Settings).Key) { // otherwise the changed scenario has both prices
-		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(in.Settings).Value).Name)
-		in.unreadable = append(slices.Clip(in.unreadable), problem)
+func (r *reader) rejectOtherCurrency(settings []core.Pair) {
+	problem := secondCurrency(r.in.Settings, settings)
+	if problem != nil && names.HasKey(settings, firstCurrency(r.in.Settings).Key) { // otherwise the changed scenario has both prices
+		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(r.in.Settings).Value).Name)
+		r.in.reject(problem)
 	}
 }
 

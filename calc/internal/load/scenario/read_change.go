@@ -28,12 +28,12 @@ func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 		restore, problem := readRestore(p)
 		return restore.text(), problem
 	}
-	var in Input
+	var own reader
 	settings, _ := cutFactors([]core.Pair{p})
-	in.rejectIncrements(settings)
-	in.readSettings(settings, "", false)
-	if len(in.unreadable) > 0 {
-		return "", in.unreadable[0]
+	own.rejectIncrements(settings)
+	own.readSettings(settings, "")
+	if len(own.in.unreadable) > 0 {
+		return "", own.in.unreadable[0]
 	}
 	if settings == nil || !notation.IsKey(p.Key) {
 		return p.Value, nil

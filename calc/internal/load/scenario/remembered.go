@@ -12,7 +12,7 @@ import (
 
 // This file remembers the work on today's side of a plan, which stays the same while the user edits the change.
 
-// Identity is shared by scenarios with the same input. The zero Identity matches none, and [Load] returns that, so an edit can only
+// Identity is shared by scenarios with the same input. The zero Identity matches none, and a new scenario has that, so an edit can only
 // lose remembered work.
 type Identity string
 

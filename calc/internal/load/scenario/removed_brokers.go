@@ -16,15 +16,15 @@ import (
 func (in *Input) NamedRemovals() []int32 { return cluster.NamedRemovals(in.Settings) }
 
 // rejectCountBesideRemoval reports a change that both names the brokers to remove and sets their number, even today's.
-func (in *Input) rejectCountBesideRemoval(changes []core.Pair) {
+func (r *reader) rejectCountBesideRemoval(changes []core.Pair) {
 	if removal := link.Pairs(changes).Only(cluster.RemoveBrokerKey); len(removal) > 0 && names.HasKey(changes, "brokers") {
-		in.unreadable = append(slices.Clip(in.unreadable), cluster.CountBesideRemoval(removal[0]))
+		r.in.reject(cluster.CountBesideRemoval(removal[0]))
 	}
 }
 
 // rejectSecondRemoval reports settings that name the brokers to remove twice, and differently. If the last one won, replicas could move to
 // the brokers of the first.
-func (in *Input) rejectSecondRemoval(settings []core.Pair) {
+func (r *reader) rejectSecondRemoval(settings []core.Pair) {
 	removals := link.Pairs(settings).Only(cluster.RemoveBrokerKey)
 	var all []int32
 	differs := false
@@ -40,6 +40,6 @@ func (in *Input) rejectSecondRemoval(settings []core.Pair) {
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(all))) {
 		ids = append(ids, strconv.Itoa(int(id)))
 	}
-	in.unreadable = append(slices.Clip(in.unreadable), invalid(removals[len(removals)-1], "is specified more than once",
+	r.in.reject(invalid(removals[len(removals)-1], "is specified more than once",
 		fmt.Sprintf("name all brokers in one list: remove_broker=%s", strings.Join(ids, ","))))
 }

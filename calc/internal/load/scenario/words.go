@@ -38,14 +38,14 @@ type words struct {
 type peakFactor struct{ typed, rate core.Pair }
 
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
-func (in *Input) withPeakFactors(settings []core.Pair) []core.Pair {
-	for _, peak := range in.words.factors {
-		if !slices.Contains(in.Settings, peak.rate) || names.HasKey(settings, peak.rate.Key) {
+func (r *reader) withPeakFactors(settings []core.Pair) []core.Pair {
+	for _, peak := range r.in.words.factors {
+		if !slices.Contains(r.in.Settings, peak.rate) || names.HasKey(settings, peak.rate.Key) {
 			continue
 		}
 		if rate := notation.WithPeakRates(slices.Concat([]core.Pair{peak.typed}, settings))[0]; rate != peak.typed {
 			settings = append(settings, rate)
-			in.words.factors = append(slices.Clip(in.words.factors), peakFactor{peak.typed, rate})
+			r.in.words.factors = append(slices.Clip(r.in.words.factors), peakFactor{peak.typed, rate})
 		}
 	}
 	return settings
@@ -58,31 +58,31 @@ type IgnoredKey struct {
 }
 
 // noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
-func (in *Input) noteWords(p core.Pair, topic string, r notation.Reading, service string) {
+func (r *reader) noteWords(p core.Pair, topic string, reading notation.Reading, service string) {
 	name := names.WithoutTopic(p.Key)
-	if r.Doubt != "" {
-		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(r.Doubt, r.Key, topic, name))
-		in.warn("%s", doubt)
-		in.noteAmbiguity(p, topic, r, doubt)
+	if reading.Doubt != "" {
+		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, topic, name))
+		r.in.warn("%s", doubt)
+		r.noteAmbiguity(p, topic, reading, doubt)
 	}
-	if name != r.Key && r.Key == "topic.produce" && r.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
-		in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
+	if name != reading.Key && reading.Key == "topic.produce" && reading.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
+		r.in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
 	}
-	if notation.MayMeanToday(name, r.Key) {
-		in.words.limit = core.Pair{Key: name, Value: r.Value}
-		in.warn("%s", limitReading(in.words.limit))
+	if notation.MayMeanToday(name, reading.Key) {
+		r.in.words.limit = core.Pair{Key: name, Value: reading.Value}
+		r.in.warn("%s", limitReading(r.in.words.limit))
 	}
-	if r.IsGrowthOfBroker() {
-		in.words.brokerGrowth = p
+	if reading.IsGrowthOfBroker() {
+		r.in.words.brokerGrowth = p
 	}
 	isOfService := service != "" && KafkaKey(name) != name
-	if key := notation.RealKey(name, r.Key); key != "" && !isOfService {
-		in.words.ignored = append(slices.Clip(in.words.ignored), IgnoredKey{name, key, true})
-		in.warn("%s", notation.IgnoredText(name, key))
+	if key := notation.RealKey(name, reading.Key); key != "" && !isOfService {
+		r.in.words.ignored = append(slices.Clip(r.in.words.ignored), IgnoredKey{name, key, true})
+		r.in.warn("%s", notation.IgnoredText(name, key))
 	}
-	isField := name == r.Key && (in.Document != nil || in.link != nil) // the page labels it as off-peak
-	if r.IsAverageThroughput() && !isField {
-		in.words.averages = append(slices.Clip(in.words.averages), topic)
+	isField := name == reading.Key && (r.in.Document != nil || r.in.link != nil) // the page labels it as off-peak
+	if reading.IsAverageThroughput() && !isField {
+		r.in.words.averages = append(slices.Clip(r.in.words.averages), topic)
 	}
 }
 
@@ -129,46 +129,46 @@ func writtenNames(t link.FurtherTopic) (all []core.Pair) {
 }
 
 // withAverages adds topic.peak.included for the topics that have an average throughput and a daily peak.
-func (in *Input) withAverages(settings []core.Pair) []core.Pair {
+func (r *reader) withAverages(settings []core.Pair) []core.Pair {
 	const peak = "topic.peak"
-	all, included := slices.Concat(in.Settings, settings), notation.PeakIncluded
+	all, included := slices.Concat(r.in.Settings, settings), notation.PeakIncluded
 	if names.HasKey(all, included.Key) || !slices.ContainsFunc(all, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == peak }) {
 		return settings
 	}
-	for _, topic := range in.words.averages {
+	for _, topic := range r.in.words.averages {
 		if (topic == "" || names.HasKey(all, peak, topic+peak)) && !names.HasKey(all, topic+included.Key) {
 			settings = append(settings, core.Pair{Key: topic + included.Key, Value: included.Value})
 		}
 	}
-	if in.words.averages == nil && len(in.tables()) > 0 {
-		in.warn("the table's throughput is read as that outside the peak; if it is the average, add %s=%s", included.Key, included.Value)
+	if r.in.words.averages == nil && len(r.in.tables()) > 0 {
+		r.in.warn("the table's throughput is read as that outside the peak; if it is the average, add %s=%s", included.Key, included.Value)
 	}
 	return settings
 }
 
 // shareTotals divides the settings that were typed as the sum of all topics. The peak of such a throughput is a sum too.
-func (in *Input) shareTotals(settings []core.Pair, typed map[int]core.Pair) []core.Pair {
+func (r *reader) shareTotals(settings []core.Pair, typed map[int]core.Pair) []core.Pair {
 	isShared := false
 	for _, i := range slices.Sorted(maps.Keys(typed)) {
-		if in.words.equalTopics == 0 && totalIn(settings[i]) > 0 && names.HasKey(settings, UsedKey) { // its account divides the total
+		if r.in.words.equalTopics == 0 && totalIn(settings[i]) > 0 && names.HasKey(settings, UsedKey) { // its account divides the total
 			continue
 		}
-		settings[i] = in.shareOf(typed[i], settings[i])
+		settings[i] = r.shareOf(typed[i], settings[i])
 		isShared = isShared || settings[i].Key == "topic.produce"
 	}
 	for i, p := range settings {
-		if _, isTotal := typed[i]; !isTotal && in.words.equalTopics > 0 && p.Key == "topic.peak" && isShared {
-			settings[i] = in.shareOf(p, p)
+		if _, isTotal := typed[i]; !isTotal && r.in.words.equalTopics > 0 && p.Key == "topic.peak" && isShared {
+			settings[i] = r.shareOf(p, p)
 		}
 	}
 	return without(settings, func(p core.Pair) bool { return p == refusedTotal })
 }
 
 // shareOf returns the setting of each topic for a total. Only equal topics can share one.
-func (in *Input) shareOf(typed, total core.Pair) core.Pair {
-	count := in.words.equalTopics
+func (r *reader) shareOf(typed, total core.Pair) core.Pair {
+	count := r.in.words.equalTopics
 	if count == 0 {
-		return in.doubtTotal(typed, total)
+		return r.doubtTotal(typed, total)
 	}
 	switch total.Key {
 	case "topic.produce", cluster.TotalKey:
@@ -185,7 +185,7 @@ func (in *Input) shareOf(typed, total core.Pair) core.Pair {
 		n, _ := units.ParseCount(total.Value) // it has been read
 		total.Value = strconv.FormatInt(intmath.MulDivUp(n, 1, count), 10)
 	default:
-		return in.doubtTotal(typed, total)
+		return r.doubtTotal(typed, total)
 	}
 	return total
 }
@@ -194,30 +194,30 @@ func (in *Input) shareOf(typed, total core.Pair) core.Pair {
 var refusedTotal = core.Pair{Key: "="}
 
 // doubtTotal reports a total that would apply to each of several topics, and returns the setting to use.
-func (in *Input) doubtTotal(typed, total core.Pair) core.Pair {
-	count := len(in.Topics)
-	if in.Document != nil {
-		count = max(count, len(in.Document.Topics))
+func (r *reader) doubtTotal(typed, total core.Pair) core.Pair {
+	count := len(r.in.Topics)
+	if r.in.Document != nil {
+		count = max(count, len(r.in.Document.Topics))
 	}
-	if in.Inventory != nil {
-		count = max(count, len(in.Inventory.Topics), in.topicsInFiles())
+	if r.in.Inventory != nil {
+		count = max(count, len(r.in.Inventory.Topics), r.topicsInFiles())
 	}
 	switch {
-	case count < 2 || in.Selected != "":
+	case count < 2 || r.in.Selected != "":
 	case total.Key == "topic.keys": // its usual name is total.keys
-		in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
+		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
 	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
 		name := names.InHints(total.Key, typed.Key)
 		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
-		in.unreadable = append(slices.Clip(in.unreadable), invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
+		r.in.reject(invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
 		return refusedTotal
 	}
 	return total
 }
 
 // topicsInFiles counts the user's topics that the files list, measure or describe.
-func (in *Input) topicsInFiles() (count int) {
-	for _, t := range cluster.Merge(cluster.Input{Files: in.Files, Inventory: in.Inventory}, cluster.Options{AsEntered: true, ForScan: true}).Description.Topics {
+func (r *reader) topicsInFiles() (count int) {
+	for _, t := range cluster.Merge(cluster.Input{Files: r.in.Files, Inventory: r.in.Inventory}, cluster.Options{AsEntered: true, ForScan: true}).Description.Topics {
 		if cluster.IsUserTopic(&t) {
 			count += max(t.Count, 1)
 		}

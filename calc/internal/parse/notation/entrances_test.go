@@ -78,7 +78,7 @@ func valueOf(t *rapid.T, p core.Pair) any {
 // entrances returns the setting as each way into Partsize reads it.
 func entrances(t *rapid.T, w written) map[string]core.Pair {
 	typed := link.Pairs{{Key: w.name, Value: w.text}}
-	var in scenario.Input
+	var in scenario.Request
 	in.Settings = typed
 	arguments := scenario.Load(in)
 	require.Len(t, arguments.Input.Settings, 1)

@@ -19,7 +19,7 @@ import (
 
 // load reads arguments that are separated by bars.
 func load(service, arguments string) *scenario.Scenario {
-	in := scenario.Input{ServiceID: service}
+	in := scenario.Request{ServiceID: service}
 	for argument := range strings.SplitSeq(arguments, "|") {
 		key, value, _ := strings.Cut(argument, "=")
 		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
@@ -102,7 +102,7 @@ func TestWordsMeanWhatTheySay(t *testing.T) {
 		s := load("", arguments)
 		assert.Equal(t, want, settingsOf(s), arguments)
 		assert.True(t, isSilent(s), arguments)
-		assert.Equal(t, want, settingsOf(scenario.Load(s.Input)), "%s, read twice", arguments)
+		assert.Equal(t, want, settingsOf(scenario.Load(scenario.Request{Input: s.Input.Input, ServiceID: s.Input.ServiceID})), "%s, read twice", arguments)
 	}
 }
 
@@ -123,12 +123,12 @@ func TestNamesThatKafkaIgnores(t *testing.T) {
 
 		state, _ := link.Parse(argument)
 		state, _ = link.Parse(state.String())
-		assert.Equal(t, want, scenario.Load(scenario.OfLink(state.Pairs(), state.Options)).IgnoredKeys(), "link with %s", argument)
+		assert.Equal(t, want, scenario.Load(scenario.Request{Link: &scenario.LinkParts{Settings: state.Pairs(), Options: state.Options}}).IgnoredKeys(), "link with %s", argument)
 	}
 	assert.Len(t, load("", "log.segment.size=1GB").IgnoredKeys(), 1)
 	assert.Empty(t, load("ibm-event-streams", "log.segment.size=1GB").IgnoredKeys(), "it is the service's own name")
 	for text, applied := range map[string]bool{"Topic,log.retention.days\na,1": true, "num.partitions=3\nlog.retention.days=1": false} {
-		var in scenario.Input
+		var in scenario.Request
 		in.Files = []cluster.File{{Name: "input", Data: []byte(text)}}
 		found := scenario.Load(in).IgnoredKeys()
 		require.Len(t, found, 1, text)
@@ -162,7 +162,7 @@ func TestPurchasedThroughput(t *testing.T) {
 }
 
 func TestUnreadConfigsAreSettledPerTopic(t *testing.T) {
-	var in scenario.Input
+	var in scenario.Request
 	in.Files = []cluster.File{{Name: "topics.csv", Data: []byte("Topic,Retention,Compacted?\na,1d,yes\nb,1d,no\nc,1d,yes")}}
 	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
 	in.Settings = []core.Pair{{Key: "a:cleanup.policy", Value: "compact"}}

@@ -27,7 +27,7 @@ type Request struct {
 
 // Load returns the scenario and the question of a request.
 func Load(req Request) (*scenario.Scenario, Question) {
-	s := scenario.Load(scenario.Input{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed})
+	s := scenario.Load(scenario.Request{Input: req.Input, ServiceID: req.Service, Assumed: req.Assumed})
 	return s.WithOpenDisk(string(req.For)), Question{For: req.For, Seeds: req.Seeds, IgnoreSolved: req.IgnoreSolved}
 }
 

@@ -29,7 +29,7 @@ func draftOf(t *testing.T, settings []string) (brief.Draft, core.Input) {
 		key, value, _ := strings.Cut(setting, "=")
 		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
 	}
-	s := scenario.Load(scenario.Input{Input: in})
+	s := scenario.Load(scenario.Request{Input: in})
 	topic := s.Topic(nil)
 	require.False(t, topic.Failed(), "%v", topic.Problems)
 	return fit.OfTopic(s, topic, new(core.Run(topic.Scenario))).Draft(fit.TopicAdvice{}), topic.Input

@@ -52,7 +52,7 @@ func (in Input) Load(read func([]inventory.Source, inventory.Options) *inventory
 		key, value, _ := strings.Cut(pair, "=")
 		common.Settings = append(common.Settings, core.Pair{Key: key, Value: value})
 	}
-	s := scenario.Load(scenario.Input{Input: common, Read: read})
+	s := scenario.Load(scenario.Request{Input: common, Read: read})
 	c, err := pullrequest.Apply(s, Side("base", in.Files), Side("head", in.Files))
 	return s, c, err
 }

@@ -1,0 +1,154 @@
+package scenario
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/calendar"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/observe"
+	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/infer"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// Input is a [Request] that has been read: each setting has its own key and a plain value. A question may edit a copy of it.
+type Input struct {
+	cluster.Input
+	Options
+	Change
+	Variation
+	spelling
+
+	// AddDir is the value of [cluster.AddDirKey], which is not among the settings.
+	AddDir  string
+	used    diskUsage
+	storage dividedStorage
+
+	// rules are those of a link, a plan or a question. If they are nil, those for new input apply.
+	rules *cluster.Rules
+	link  *linkInput // nil unless the input is from a link, or from a plan without files
+	// Defaults are those of [Request.LinkDefaults], and may be nil.
+	Defaults *LinkDefaults
+	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
+	// have none. Only [Scenario.Cluster] uses them.
+	DirSize, Feed string
+
+	// Document is the resolved plan that the input was made from. It may be nil.
+	Document    *planfile.Document
+	arguments   []core.Pair    // the settings that override Document
+	forAll      []core.Pair    // the topic settings that Document and the arguments have for all topics
+	namesTopics bool           // the settings of Document's only topic have its name
+	plan        *plannedChange // nil unless Document starts from a running cluster
+
+	// The variants of a scenario share these, as long as they have the same files.
+	split *observe.Files
+	filed *cluster.Filed
+	cache *infer.Cache
+}
+
+// Change is what only a change of a running cluster can say. Its other settings are among those of the input.
+type Change struct {
+	comparison *comparison // nil unless the input is the new side of one
+	// FilesChangeNoSize reports that the files of a comparison's new side differ from today's only in what does not affect any size.
+	FilesChangeNoSize bool
+
+	changes   []core.Pair // the settings that [Scenario.With] has added last
+	spared    []core.Pair // the settings that [Scenario.SparingTopics] has added
+	added     []string    // the new topics among all changes
+	newRows   []string    // the topics that a plan adds, once it is compared
+	loadSizes []core.Pair // see [Change.SizeOfLoad]
+	dirs      changedDirs
+
+	factors map[string]cluster.Factor // the multiples of today's throughput, by topic, and for all under ""
+	// factorIsTotal reports that the factor without a name stands for a total of all topics, even if one is selected.
+	factorIsTotal bool
+	lasts         cluster.Durations // see [reader.cutDurations]
+	starts        *loadStart        // nil without [cluster.InKey]
+	restore       cut
+}
+
+// Variation is what a question or a search sets for its own runs. No user can specify it.
+type Variation struct {
+	// LeastBrokers is the count below which a search for the brokers need not look, or 0.
+	LeastBrokers int
+	// IsBaseline marks the input of today's side of a comparison, whose topics have been running.
+	IsBaseline bool
+	// GrowthPassesLimits keeps the size limits of a change from ending the observed growth. Only limits that the user sets may end it.
+	GrowthPassesLimits bool
+
+	solvesFactor bool     // the change had a factor for all topics, which a solution replaces
+	askedOf      string   // the service that a question has selected; see [Scenario.AskedOf]
+	createdLater []string // see [Scenario.WithNewTopics]
+}
+
+// spelling is what the plain settings no longer show of the way in which they were typed.
+type spelling struct {
+	unreadable  []*units.FieldError // the problems of the settings that were refused
+	asNames     []optionAsName
+	words       words
+	typedTopics typedTopics
+	horizonDate calendar.Day // zero unless the horizon was typed as a date
+	product     DiskProduct
+	// planned is the product of a plan's log directories, while the setting disk is plannedDisk.
+	planned     DiskProduct
+	plannedDisk string
+}
+
+// isStored reports whether the input is from a link, a plan or a block. Those must open even if the same settings are refused where they are typed.
+func (in *Input) isStored() bool { return in.InBlock || in.link != nil || in.Document != nil }
+
+// reject notes the problem of a setting, which every question then reports.
+func (in *Input) reject(problem *units.FieldError) {
+	in.unreadable = append(slices.Clip(in.unreadable), problem)
+}
+
+func (in *Input) warn(format string, args ...any) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(in.Warnings, text) {
+		in.Warnings = append(slices.Clip(in.Warnings), text)
+	}
+}
+
+// readFiles reads the files unless the input has their inventory, and gives the service its ID.
+func (in *Input) readFiles() {
+	if offer, err := provider.ServiceOf(in.ServiceID); err == nil {
+		in.ServiceID = offer.ID
+	}
+	if in.Inventory == nil {
+		read := in.Read
+		if read == nil {
+			read = inventory.Read
+		}
+		in.split = in.splitFiles()
+		in.Inventory = in.split.Inventory(ReadOptions(in.Settings), read)
+	}
+	if in.filed = in.filed.For(in.Inventory); in.cache == nil {
+		in.cache = new(infer.Cache)
+	}
+}
+
+// dropReplacedSettings keeps the last value of each key, under Kafka's name for it.
+func (in *Input) dropReplacedSettings() {
+	all, last := in.Settings, make(map[string]int, len(in.Settings))
+	for i, p := range all {
+		key := KafkaKey(p.Key)
+		if k, repeated := last[key]; repeated && all[k].Value != p.Value && IsStorageKey(key) && key != cluster.RemoveBrokerKey {
+			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, all[k].Value))
+		}
+		last[key] = i
+	}
+	in.Settings = nil
+	for i, p := range all {
+		if key := KafkaKey(p.Key); key == "" {
+			in.Problems = append(slices.Clip(in.Problems), &units.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
+		} else if key == cluster.AddDirKey {
+			in.AddDir = cmp.Or(p.Value, " ") // an empty value is invalid
+		} else if last[key] == i {
+			in.Settings = append(in.Settings, core.Pair{Key: key, Value: p.Value})
+		}
+	}
+}

@@ -1,0 +1,143 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
+)
+
+// reader turns what a user has written into an [Input]. Only its methods know the notation, so nothing is read twice.
+type reader struct {
+	in Input
+	// baseline is the scenario that a change is read for. It is nil for a request.
+	baseline *Scenario
+}
+
+// Load reads the files and the settings of a request.
+func Load(request Request) *Scenario {
+	r := &reader{in: Input{Input: request.Input, Options: request.Options}}
+	switch {
+	case request.Link != nil:
+		r.addLink(*request.Link)
+	case request.LinkDefaults != nil:
+		r.addLinkDefaults(*request.LinkDefaults)
+	case request.Plan != nil:
+		r.addPlan(*request.Plan)
+		r.in.Settings = append(r.in.Settings, request.Examples...)
+	}
+	return r.load()
+}
+
+// load reads the files and the settings that have been gathered.
+func (r *reader) load() *Scenario {
+	r.addSavedPlan()
+	r.in.readFiles()
+	typed := r.in.Settings
+	r.in.Settings = nil
+	if r.in.plan != nil || len(r.in.Files) > 0 {
+		r.rejectIncrements(typed)
+	}
+	r.rejectRetentionFor(typed)
+	settings := r.withHorizonInDays(r.readSettings(typed, r.in.Inventory.Service))
+	r.warnOfAge()
+	r.rejectLateSteps(settings)
+	if r.in.Document != nil {
+		r.rejectSecondRemoval(r.in.arguments)
+	} else {
+		r.rejectSecondRemoval(settings)
+	}
+	r.in.Settings = settings
+	r.in.dropReplacedSettings()
+	r.checkDiskCount()
+	r.warnOfReplacedCells()
+	s := r.in.Scenario()
+	s.typed = typed
+	return s
+}
+
+// With reads a change, and returns the scenario with its files and settings. A setting replaces earlier values of its key, and a
+// throughput or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
+func (s *Scenario) With(files []cluster.File, typed []core.Pair) *Scenario {
+	r := &reader{in: s.Input, baseline: s}
+	settings := r.readChange(files, typed)
+	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.replacedBy(settings)), settings...), s.Input.Inventory.Service)
+	r.in.changes = settings
+	if r.in.Document != nil && r.in.link != nil {
+		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p core.Pair) bool { return !isTopicSetting(p) }))
+	}
+	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && r.in.Read != nil {
+		r.addFiles(files)
+	}
+	r.in.Settings = r.withHorizonInDays(r.in.Settings) // a scan among the files has its own day
+	changed := r.in.Scenario()
+	changed.base = s
+	changed.checkAddedDisks(len(files) > 0)
+	return changed
+}
+
+// readChange notes what only a change can say, and returns its other settings.
+func (r *reader) readChange(files []cluster.File, typed []core.Pair) []core.Pair {
+	if others, isListed := r.enterListedSizes(typed); isListed {
+		typed = append(others, core.Pair{Key: "disk", Value: diskPerBroker(*r.in.Document)})
+	}
+	typed = r.sizesAsLoads(typed)
+	r.rejectLoneBurst(typed)
+	r.rejectRetentionFor(typed)
+	typed = r.withoutEndOfLongerRetention(typed)
+	settings, factors := cutFactors(r.totalAsFactor(r.cutDurations(typed)))
+	r.rejectIncrements(settings)
+	settings = r.readSettings(settings, r.in.Inventory.Service)
+	r.rejectLateSteps(settings)
+	r.rejectCountBesideRemoval(settings)
+	r.rejectOtherCurrency(settings)
+	if r.in.Document != nil { // a change replaces the choice of a plan
+		r.rejectSecondRemoval(settings)
+	} else if names.HasKey(settings, cluster.RemoveBrokerKey) {
+		r.rejectSecondRemoval(slices.Concat(r.in.Settings, settings))
+	}
+	settings = r.withPeakFactors(settings)
+	r.noteChangedTopics(settings, factors)
+	r.rejectSharedDuration(typed)
+	r.noteChangedDirs(files, settings)
+	return settings
+}
+
+// addFiles reads the files again, with those of a change. The settings of a saved plan among them have their own notation.
+func (r *reader) addFiles(files []cluster.File) {
+	plan := r.in.Document
+	r.in.Files, r.in.Inventory = slices.Concat(r.in.Files, files), nil
+	r.addSavedPlan()
+	r.in.readFiles()
+	if r.in.Document != plan {
+		r.in.Settings = r.readSettings(r.in.Settings, r.in.Inventory.Service)
+	}
+}
+
+// anyScope gives the same name to a topic's figure and to that of its partitions.
+var anyScope = strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size")
+
+// replacedBy returns a function that reports whether some new settings replace an old one.
+func (s *Scenario) replacedBy(settings []core.Pair) func(old core.Pair) bool {
+	keys, ofAllRows := map[string]bool{}, map[string]bool{}
+	for _, p := range settings {
+		key := anyScope.Replace(KafkaKey(p.Key))
+		keys[key] = true
+		if s.Input.link == nil {
+			keys[s.Input.Selected+":"+key] = true
+		}
+		if len(s.Input.Topics) == 1 && s.Input.typedTopics.names != nil { // it needs no selection
+			keys[s.Input.Topics[0]+":"+key] = true
+		}
+		if s.Input.Document != nil && link.IsTopicSetting(p.Key) {
+			ofAllRows[key] = true
+		}
+	}
+	return func(old core.Pair) bool {
+		key := anyScope.Replace(KafkaKey(old.Key))
+		return keys[key] || ofAllRows[names.WithoutTopic(key)]
+	}
+}
