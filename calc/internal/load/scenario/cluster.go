@@ -78,6 +78,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
 	}
 	m := s.mergeOrTake(without(c.Typed, func(p core.Pair) bool { return slices.Contains(open, p.Key) }), o)
+	c.Service.running = s.todayOn(c.Service.Offer, nil)
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
 	warnings, err := m.Review()
