@@ -4,14 +4,68 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
+
+// This file refuses settings that are valid alone, but that the user cannot have meant beside the others.
+
+// rejectLateSteps refuses a step among some new settings that is further away than a load can be, because the simulation would run until
+// then. A horizon confirms that. Stored input keeps its answer.
+func (r *reader) rejectLateSteps(settings []core.Pair) {
+	if r.in.isStored() || names.HasKey(slices.Concat(r.in.Settings, settings), "horizon") {
+		return
+	}
+	for _, p := range settings {
+		var topic core.Input
+		if names.WithoutTopic(p.Key) != "steps" || topic.Set("steps", p.Value) != nil { // the question reports an invalid one
+			continue
+		}
+		if steps := topic.ScheduledChanges(); len(steps) > 0 && steps[len(steps)-1].At > usage.LongestFill {
+			problem := fmt.Sprintf("has a step at %s, above the maximum of 10 years", steps[len(steps)-1].At.Text())
+			r.in.reject(invalid(p, problem, "use an earlier time, or set horizon to simulate that far"))
+		}
+	}
+}
+
+// NamedRemovals is [cluster.NamedRemovals] for the input.
+func (in *Input) NamedRemovals() []int32 { return cluster.NamedRemovals(in.Settings) }
+
+// rejectCountBesideRemoval reports a change that both names the brokers to remove and sets their number, even today's.
+func (r *reader) rejectCountBesideRemoval(changes []core.Pair) {
+	if removal := link.Pairs(changes).Only(cluster.RemoveBrokerKey); len(removal) > 0 && names.HasKey(changes, "brokers") {
+		r.in.reject(cluster.CountBesideRemoval(removal[0]))
+	}
+}
+
+// rejectSecondRemoval reports settings that name the brokers to remove twice, and differently. If the last one won, replicas could move to
+// the brokers of the first.
+func (r *reader) rejectSecondRemoval(settings []core.Pair) {
+	removals := link.Pairs(settings).Only(cluster.RemoveBrokerKey)
+	var all []int32
+	differs := false
+	for _, p := range removals {
+		ids := cluster.NamedRemovals([]core.Pair{p})
+		differs = differs || !slices.Equal(ids, cluster.NamedRemovals(removals))
+		all = append(all, ids...)
+	}
+	if !differs {
+		return
+	}
+	var ids []string
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(all))) {
+		ids = append(ids, strconv.Itoa(int(id)))
+	}
+	r.in.reject(invalid(removals[len(removals)-1], "is specified more than once",
+		fmt.Sprintf("name all brokers in one list: remove_broker=%s", strings.Join(ids, ","))))
+}
 
 // withoutEndOfLongerRetention refuses a for or a restore that can only be meant to end a longer retention time, and returns the other
 // changes. Only a step ends that, because it deletes records.

@@ -1,7 +1,9 @@
 package scenario
 
 import (
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/core"
@@ -9,9 +11,11 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/kafkaconf"
+	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// This file remembers the values that have a second meaning, so that a question can try it.
+// This file says how values were typed: with a second meaning, which a question can try, under a misleading name, or twice.
 
 // Ambiguity is a typed value that has been read in one of two ways, or all such values of the tables.
 type Ambiguity struct {
@@ -77,4 +81,82 @@ func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
 		}
 		return []core.Pair{{Key: names.TopicPrefix(side.Input.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
 	})
+}
+
+// limitReading returns that clause for a name with the limit that it has set.
+func limitReading(p core.Pair) string {
+	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Key), core.Printable(p.Value), UsedKey)
+}
+
+// LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
+func (s *Scenario) LimitReading() string {
+	written := []core.Pair{s.Input.words.limit}
+	if s.Input.link != nil {
+		for _, t := range s.Input.link.topics {
+			written = append(written, writtenNames(t)...)
+		}
+	}
+	for _, p := range written {
+		if p.Key == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
+			continue
+		}
+		if r, _ := notation.Read(p.Key, p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Key, r.Key) {
+			return limitReading(p)
+		}
+	}
+	return ""
+}
+
+// RateOfEachTopic returns a throughput that was typed beside topics=N, and so counts for each of them. total is the setting that
+// they would share instead.
+func (s *Scenario) RateOfEachTopic() (typed, total core.Pair, found bool) {
+	if s.Input.words.equalTopics == 0 {
+		return typed, total, false
+	}
+	for _, p := range s.typed {
+		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Key == names.WithoutTopic(p.Key) {
+			typed, total = p, core.Pair{Key: "total." + p.Key, Value: p.Value}
+			shared, err := notation.Read(total.Key, total.Value)
+			found = !r.Total && err == nil && shared.Total
+		}
+	}
+	return typed, total, found
+}
+
+// Entered reports whether the user has typed a setting. If it was typed twice, as when a fix is appended to a command, replaced is
+// the first value.
+func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
+	var values []string
+	for _, p := range s.typed {
+		p.Key = names.WithoutTopic(KafkaKey(p.Key))
+		if notation.NeedsReading(p.Key) {
+			if read, err := notation.Read(p.Key, p.Value); err == nil {
+				p = read.Pair
+			}
+		}
+		if p.Key == key {
+			values = append(values, p.Value)
+		}
+	}
+	if len(values) > 1 {
+		return values[0], true
+	}
+	return "", values != nil
+}
+
+// ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
+// the brokers' default.
+func (s *Scenario) ReplacedRetentions() (topics []string) {
+	typed := core.Pair{Key: "retention.ms", Value: valueOf(s.Input.Settings, "retention.ms")}
+	wanted, err := units.ParseMillis(typed.Value)
+	if err != nil || len(s.Input.Inventory.Sizes) == 0 {
+		return nil
+	}
+	for i := range s.Input.Inventory.Topics {
+		t := &s.Input.Inventory.Topics[i]
+		if value, _ := valueInFile(t, typed.Key); value != "" && value != strconv.FormatInt(int64(wanted), 10) {
+			topics = append(topics, t.Name)
+		}
+	}
+	return topics
 }
