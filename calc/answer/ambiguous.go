@@ -15,7 +15,7 @@ import (
 func (j *job) otherMeanings(q Question, s *scenario.Scenario) (all []reading) {
 	var w brief.Words
 	for _, value := range s.Ambiguities() {
-		ifSo := w.Say("if you mean %s", arguments(value.Other))
+		ifSo := w.Say("if you mean %s", brief.AsTyped(value.Other...))
 		if len(value.Other) > 1 {
 			ifSo = w.Say("with the other meaning of %s", value.Text)
 		}

@@ -2,7 +2,6 @@ package diff
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -126,9 +125,8 @@ func (r *Result) namingUncounted(d brief.Draft) brief.Draft {
 func (r *Result) AsFixesOfFiles(fixes []brief.Fix) []brief.Fix {
 	fixes = slices.DeleteFunc(slices.Clone(fixes), func(f brief.Fix) bool { return r.IsRefused() || r.change.Refusal(f.Settings...) != "" })
 	for i, f := range fixes {
-		if slices.ContainsFunc(f.Settings[:min(len(f.Settings), 1)], func(setting string) bool {
-			key, _, _ := strings.Cut(setting, "=")
-			return key != "placement" && (r.brokerChanges != nil || names.HasTopic(key) || scenario.AffectsSize(key) && !cluster.IsBrokerKey(key))
+		if slices.ContainsFunc(f.Settings[:min(len(f.Settings), 1)], func(p core.Pair) bool {
+			return p.Key != "placement" && (r.brokerChanges != nil || names.HasTopic(p.Key) || scenario.AffectsSize(p.Key) && !cluster.IsBrokerKey(p.Key))
 		}) {
 			fixes[i].Effect += "; set it in the files"
 		}

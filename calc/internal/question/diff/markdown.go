@@ -79,7 +79,7 @@ func (r *Result) Markdown(top *brief.Brief) []byte {
 		alerts = append(alerts, fmt.Sprintf("No disk was checked. Add %s.", code(diskSettings)))
 	}
 	for _, f := range top.Fixes {
-		alerts = append(alerts, fmt.Sprintf("Fix: %s (%s)", code(strings.Join(f.Settings, " ")), escape.Markdown(f.Consequences())))
+		alerts = append(alerts, fmt.Sprintf("Fix: %s (%s)", code(brief.AsTyped(f.Settings...)), escape.Markdown(f.Consequences())))
 	}
 	if len(top.Unused) > 0 {
 		alerts = append(alerts, fmt.Sprintf("Unused: %s", code(strings.Join(top.Unused, " "))))

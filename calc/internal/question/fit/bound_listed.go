@@ -108,7 +108,7 @@ func (b bounded) ofListedDisks() []doubt {
 
 	moved := doubt{clause: b.Say("the fullest broker's excess can be moved"), gap: ListedGap("why the disks differ", "", scan)}
 	if moved.more = b.atMost(stored) - b.counted(stored); moved.more > 0 && (excess == 0 || cluster.CanEvenOut(b.changed)) {
-		moved.clause, moved.gap = b.Say("the moves also even out the other disks"), ListedGap("moves between the remaining brokers", "", gap.Advise(balancedSetting))
+		moved.clause, moved.gap = b.Say("the moves also even out the other disks"), ListedGap("moves between the remaining brokers", "", gap.Advise(brief.AsTyped(brief.Balancing)))
 	} else if excess > 0 && moved.more == 0 && moves { // no replicas explain it, so no move takes it away
 		all := intmath.Add(stored, intmath.Add(avoided, unexplained))
 		unmoved := slices.Max(u.ByLevel(all)) - b.e.Placement.OnFullest(onAverage(all, b.e, usage.Case{Fullest: b.worst.Fullest}))

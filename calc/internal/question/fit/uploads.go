@@ -52,7 +52,7 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 	quota := d.Units.SettingUp(outcome.Times(units.Bytes(u.Busiest), 2)) // with room to catch up after an outage
 	entry := brief.Entry{
 		Rank: brief.Risk, Status: u.status, Says: fact,
-		Fixes: []brief.Fix{{Settings: []string{upload.QuotaKey + "=" + quota}, Effect: explain.UploadsKeepUp}},
+		Fixes: []brief.Fix{{Settings: []core.Pair{{Key: upload.QuotaKey, Value: quota}}, Effect: explain.UploadsKeepUp}},
 	}
 	switch {
 	case u.status == brief.OK:

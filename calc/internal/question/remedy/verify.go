@@ -3,7 +3,6 @@ package remedy
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
@@ -66,13 +65,9 @@ func hardwareFixes(propose Hardware, t *Trial) (all []Fix) {
 		return nil
 	}
 	for _, found := range propose(t.Largest) {
-		fix := Fix{Effect: brief.Text(found.Effect), Change: found.Change, OfExisting: found.OfExisting, Peak: found.Peak, Remarks: found.Remarks}
+		fix := Fix{Settings: found.Settings, Effect: brief.Text(found.Effect), Change: found.Change, OfExisting: found.OfExisting, Peak: found.Peak, Remarks: found.Remarks}
 		if t.Largest.Horizon <= t.GrowsAfter { // no longer simulation has found the peak
 			fix.Until = t.GrowsAfter
-		}
-		for _, setting := range found.Settings {
-			key, value, _ := strings.Cut(setting, "=")
-			fix.Settings = append(fix.Settings, set(key, value))
 		}
 		all = append(all, fix)
 	}

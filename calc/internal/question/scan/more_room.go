@@ -240,7 +240,7 @@ func (a *adviser) enlarge() *FirstStep {
 	}
 	// disk=SIZE sets all disks, so it matches the text only if no disk needs more than the ones that are too small, or has more.
 	if ofSmall, ofAll := a.result.diskSizes(); ofSmall == max(ofAll, a.result.largestDisk()) && a.d.Replicas > 0 {
-		step.typed = a.result.diskFix()
+		step.typed = brief.AsTyped(a.result.diskFix())
 		step.Settings = []string{step.typed}
 	}
 	return step
@@ -344,12 +344,12 @@ func (r *Result) largestDisk() (size units.Bytes) {
 }
 
 // diskFix returns the setting that gives all disks a sufficient size, and shrinks none. It is the sum of a broker's disks.
-func (r *Result) diskFix() string {
+func (r *Result) diskFix() core.Pair {
 	volumes := map[int32]units.Bytes{}
 	for _, v := range r.model.volumes {
 		volumes[v.dirs[0].Broker.ID]++
 	}
 	_, size := r.diskSizes()
 	size = max(size, r.largestDisk())
-	return "disk=" + r.Units.SettingUp(size*slices.Max(slices.Collect(maps.Values(volumes))))
+	return core.Pair{Key: "disk", Value: r.Units.SettingUp(size * slices.Max(slices.Collect(maps.Values(volumes))))}
 }

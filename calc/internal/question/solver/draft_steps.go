@@ -17,8 +17,6 @@ import (
 
 // This file writes the fixes and the next steps of a solution that fits.
 
-const balancedSetting = "placement=balanced"
-
 // choseBalanced reports whether the user has asked for a balanced placement. The solver can also switch to one by itself.
 func (dr *drafter) choseBalanced() bool {
 	return dr.problem.Template.Balanced && !dr.solution.leadsUnchosen
@@ -48,7 +46,7 @@ func pointToUnlistedTopics(d *brief.Draft, fixes ...brief.Fix) {
 
 // balancingFix returns the fix that leads from an attempt to a balanced one. Its solved retention may still be shorter than today's.
 func (dr *drafter) balancingFix(balanced *search.Attempt) brief.Fix {
-	fix, figure := brief.Fix{Settings: []string{balancedSetting}}, withAssumedCounts(dr.words.figure(balanced), dr.attempt, balanced)
+	fix, figure := brief.Fix{Settings: []core.Pair{brief.Balancing}}, withAssumedCounts(dr.words.figure(balanced), dr.attempt, balanced)
 	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", figure)
 	if cluster.NamesBrokers(dr.problem.Topics) { // an export needs their IDs
 		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, figure)

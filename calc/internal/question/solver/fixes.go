@@ -174,7 +174,7 @@ func (f testedFix) sets(key string) bool {
 }
 
 func (f testedFix) text() string {
-	return textfmt.Sentences(append([]string{fmt.Sprintf("With %s: %s.", asEntered(f.settings), f.answer)}, advice.Cautions(f.change)...)...)
+	return textfmt.Sentences(append([]string{fmt.Sprintf("With %s: %s.", brief.AsTyped(f.settings...), f.answer)}, advice.Cautions(f.change)...)...)
 }
 
 func (f testedFix) brief() brief.Fix {
@@ -183,7 +183,7 @@ func (f testedFix) brief() brief.Fix {
 
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings []core.Pair, result string, change effect.Effect) brief.Fix {
-	fix := brief.Fix{Settings: entered(settings), Effect: result, Change: change}
+	fix := brief.Fix{Settings: slices.Clone(settings), Effect: result, Change: change}
 	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
@@ -193,7 +193,7 @@ func briefFix(settings []core.Pair, result string, change effect.Effect) brief.F
 			return p.Value != last.Value || names.WithoutTopic(p.Key) != names.WithoutTopic(last.Key)
 		}
 		if slices.ContainsFunc(settings, differs) { // one topic's value or key could delete another's records
-			fix.Short = asEntered(settings[:1]) + " …"
+			fix.Short = brief.AsTyped(settings[:1]...) + " …"
 		}
 		fix.Effect = fmt.Sprintf("%s, if set for %d topics", result, len(settings))
 	}
@@ -230,17 +230,6 @@ func (r *Solution) addAlternative(settings []core.Pair, text string) {
 		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, text})
 	}
 }
-
-// entered returns settings as key=value.
-func entered(settings []core.Pair) (all []string) {
-	for _, p := range settings {
-		all = append(all, p.Key+"="+p.Value)
-	}
-	return all
-}
-
-// asEntered returns settings as they stand on a command line.
-func asEntered(settings []core.Pair) string { return strings.Join(entered(settings), " ") }
 
 // briefFixes returns the fixes if nothing fits.
 func (r *Solution) briefFixes() (fixes []brief.Fix) {

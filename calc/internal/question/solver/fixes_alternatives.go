@@ -89,7 +89,7 @@ func (ad *adviser) addAlternatives() {
 		// The setting is offered only if it helps, and if no replica is moving between log directories. Kafka does not apply
 		// retention to such a replica.
 		if other, found := ad.improvement(local); found && !p.IsPaused() {
-			result := withCautions(local, fmt.Sprintf("With %s, the answer is %s.", asEntered(local), ad.words.answerAfter(a, other, local)))
+			result := withCautions(local, fmt.Sprintf("With %s, the answer is %s.", brief.AsTyped(local...), ad.words.answerAfter(a, other, local)))
 			r.Sentence += " " + text // on a first screen, the topic's own finding says that
 			r.say(result)
 			r.addAlternative(local, text+" "+result)
@@ -108,7 +108,7 @@ func (ad *adviser) addAlternatives() {
 			return
 		}
 		answer := ad.words.answerAfter(a, other, settings)
-		text := fmt.Sprintf("Kafka deletes only whole segments, and they decide this answer. With %s, it is %s.", asEntered(settings), answer)
+		text := fmt.Sprintf("Kafka deletes only whole segments, and they decide this answer. With %s, it is %s.", brief.AsTyped(settings...), answer)
 		// A retention is useless if none fits, or if it is below an hour and smaller segments allow over ten times as much. The answer is
 		// then withdrawn. Only a solved retention can be judged like this, so for other targets the setting is an alternative.
 		useless := !a.Fits || (a.Retention < units.Hour && a.Retention < other.Retention/10)

@@ -203,9 +203,9 @@ func (ad *adviser) solveWithCounts(settings []core.Pair, balanced bool, brokers 
 // describeOffer puts partition counts and their answer into words. areLargest is true if they are for all the largest topics.
 func (ad *adviser) describeOffer(a *search.Attempt, settings []core.Pair, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.Disk, Brokers: a.Brokers, offer: PlanOffer{Value: ad.words.figure(a), Settings: settings}}
-	m.Settings = entered(settings)
+	m.Settings = brief.Arguments(settings)
 	// offer is for the page, and fix for a terminal, where Short replaces a list of settings that is too long.
-	m.fix.Settings = m.Settings
+	m.fix.Settings = settings
 	count, topics := settings[0].Value, len(settings)
 	switch {
 	case topics == 1:

@@ -75,7 +75,7 @@ func (ad *adviser) segmentsForLimits(topics []*cluster.Topic) (settings []core.P
 
 // segmentFix returns the fix with some segment sizes, without its effect.
 func (ad *adviser) segmentFix(settings []core.Pair) brief.Fix {
-	fix := brief.Fix{Settings: entered(settings), Change: ad.losses.effectOf(settings)}
+	fix := brief.Fix{Settings: settings, Change: ad.losses.effectOf(settings)}
 	if len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:segment.bytes=SIZE"
 	}

@@ -2,7 +2,6 @@ package solver
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -44,7 +43,7 @@ func TestAFixForSizeLimitsKeepsRemoteRecords(t *testing.T) {
 		require.NoError(t, err)
 		fixes := r.Draft().Brief().Fixes
 		lower := fixes[len(fixes)-1]
-		fixed, err := in.With(nil, ask("", strings.Join(lower.Settings, " ")).Settings).Cluster()
+		fixed, err := in.With(nil, ask("", brief.AsTyped(lower.Settings...)).Settings).Cluster()
 		require.NoError(t, err)
 		for i := range fixed.Description.Topics {
 			log := cluster.LogOf(fixed.Description, &fixed.Description.Topics[i])

@@ -111,22 +111,22 @@ func (r *Solution) addNeeds(order, limits []core.Pair) {
 	if len(needed) == 0 {
 		return
 	}
-	entry := brief.Entry{Rank: brief.Risk, Clause: brief.Needs{Settings: entered(needed)}}
+	entry := brief.Entry{Rank: brief.Risk, Clause: brief.Needs{Settings: brief.Arguments(needed)}}
 	if len(order) == 0 {
-		entry.Clause = brief.NeedsSizeLimit{Settings: entered(limits), MayBeLower: r.SolvedFor != Disk}
+		entry.Clause = brief.NeedsSizeLimit{Settings: brief.Arguments(limits), MayBeLower: r.SolvedFor != Disk}
 	} else if len(limits) > 1 { // the fix lists them
-		entry.Clause = brief.Words{}.Say("%s; %s", brief.Needs{Settings: entered(order)}, brief.NeedsSizeLimit{Settings: entered(limits)})
+		entry.Clause = brief.Words{}.Say("%s; %s", brief.Needs{Settings: brief.Arguments(order)}, brief.NeedsSizeLimit{Settings: brief.Arguments(limits)})
 	}
 	r.Headline += "; " + entry.Clause.Phrase(brief.Words{}).String()
 	if r.Fits {
 		r.addNeeded(needed)
-		fix := brief.Fix{Settings: entered(needed), Effect: "the service then accepts the topics"}
+		fix := brief.Fix{Settings: needed, Effect: "the service then accepts the topics"}
 		fix.IsInHeadline = limits == nil && len(needed) <= mostListedSettings
 		if limits != nil {
 			fix.Effect = "keeps the retention time, up to this throughput"
 		}
 		if len(needed) > mostListedSettings {
-			fix.Short = asEntered(needed[:1]) + " …"
+			fix.Short = brief.AsTyped(needed[:1]...) + " …"
 		}
 		if r.SolvedFor == Disk || len(r.Topics) > 1 { // otherwise the next step sets the limit
 			entry.Fixes = []brief.Fix{fix}
@@ -154,9 +154,9 @@ func (dr *drafter) withOrder(fix brief.Fix) brief.Fix {
 	if r.order.replacing == nil {
 		return fix
 	}
-	fix.Settings = slices.Concat(entered(r.order.replacing), fix.Settings)
+	fix.Settings = slices.Concat(r.order.replacing, fix.Settings)
 	if fix.Short != "" {
-		fix.Short = asEntered(r.order.replacing) + " " + fix.Short
+		fix.Short = brief.AsTyped(r.order.replacing...) + " " + fix.Short
 	}
 	return fix
 }

@@ -2,7 +2,6 @@ package brief
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -51,7 +50,7 @@ func (s *screen) laterRow(purchases []Fix) []stepRow {
 	}
 	var choices []string
 	for _, f := range purchases {
-		choices = append(choices, strings.Join(f.Settings, " "))
+		choices = append(choices, AsTyped(f.Settings...))
 	}
 	line := s.brief.Words().Say("%s, for %s of this growth", textfmt.Or(choices), Horizon(purchases[0].Until))
 	return labelled("Later", Step{For: format.SpellOut(line.String())})

@@ -2,10 +2,12 @@ package brief_test
 
 import (
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -13,7 +15,8 @@ import (
 
 func fixes(settings ...string) (all []brief.Fix) {
 	for _, s := range settings {
-		all = append(all, brief.Fix{Settings: []string{s}})
+		key, value, _ := strings.Cut(s, "=")
+		all = append(all, brief.Fix{Settings: []core.Pair{{Key: key, Value: value}}})
 	}
 	return all
 }

@@ -38,7 +38,7 @@ type Service struct {
 	PriceOf func(provider.Fix) brief.Part
 	// PeakWith is the effect of some settings on the brokers' disks in another question, or "". That question may know more than a check,
 	// such as the end of a load. It may be nil.
-	PeakWith func(settings []string) (effect string, isFull bool)
+	PeakWith func(settings []core.Pair) (effect string, isFull bool)
 	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
 	IsUnreached func(provider.Fix) bool
 }

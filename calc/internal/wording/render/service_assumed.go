@@ -24,9 +24,9 @@ func (c *Service) leadWithNeed(own *brief.Entry) {
 			own.Headline.Verdict = w.Say("%s, %s", brief.Assuming{Values: assumed[:1]}, own.Headline.Verdict)
 		} else {
 			own.Causes = slices.Insert(own.Causes, 0, brief.Part(w.Say("%s, %s", brief.Assuming{Values: assumed}, own.Headline)))
-			own.Headline = brief.Finding{Fact: brief.OnService{Service: c.Request.Service.Name, Fact: brief.Needs{Settings: c.fix(f).Settings}}}
+			own.Headline = brief.Finding{Fact: brief.OnService{Service: c.Request.Service.Name, Fact: brief.Needs{Settings: brief.Arguments(c.fix(f).Settings)}}}
 		}
-		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, f.Key+"="+f.Value) }); i > 0 {
+		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, core.Pair{Key: f.Key, Value: f.Value}) }); i > 0 {
 			own.Fixes = slices.Concat(own.Fixes[i:i+1], own.Fixes[:i], own.Fixes[i+1:])
 		}
 		return

@@ -345,7 +345,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	shared := all
 	var ofNewTopic, partial []brief.Fix
 	for _, f := range c.Decides.Fixes {
-		hasKey := func(other brief.Fix) bool { return strings.HasPrefix(strings.Join(other.Settings, " "), f.Key+"=") }
+		hasKey := func(other brief.Fix) bool { return len(other.Settings) > 0 && other.Settings[0].Key == f.Key }
 		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
 			continue
 		}
@@ -401,7 +401,7 @@ func (c *Service) removesPartitions(f provider.Fix) bool {
 }
 
 // peakInQuestion is [Service.PeakWith] for a fix that changes the size of the brokers' disks.
-func (c *Service) peakInQuestion(f provider.Fix, settings []string) (effect string, isFull bool) {
+func (c *Service) peakInQuestion(f provider.Fix, settings []core.Pair) (effect string, isFull bool) {
 	if c.PeakWith == nil || f.Key != "disk" || c.Usage == nil || c.Usage.Scope != provider.BrokerStorage {
 		return "", false
 	}
@@ -419,10 +419,10 @@ func (c *Service) breachesOther(changed provider.Request, disksAreJudged bool) b
 
 // fix describes a fix that has been verified.
 func (c *Service) fix(f provider.Fix) brief.Fix {
-	fix, changed := brief.Fix{Settings: []string{}, Change: effectOf(f)}, c.Request
+	fix, changed := brief.Fix{Settings: []core.Pair{}, Change: effectOf(f)}, c.Request
 	for _, p := range append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
 		if p.Key != "" {
-			fix.Settings = append(fix.Settings, p.Key+"="+p.Value)
+			fix.Settings = append(fix.Settings, p)
 		}
 	}
 	if f.Key == "remote.storage.enable" && f.Value == "false" && fix.Change.Loss != effect.Retained { // the rejected input is not today's config

@@ -12,7 +12,7 @@ import (
 
 // Load returns the scenario for a target, from settings such as "brokers=3 orders:topic.produce=5MB/s". service may be "".
 func Load(service, target, settings string) *scenario.Scenario {
-	in := scenario.Input{ServiceID: service}
+	in := scenario.Request{ServiceID: service}
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
 		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
