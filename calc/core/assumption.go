@@ -74,7 +74,7 @@ func (s Scenario) Assumed() []Assumption {
 
 	// topic.produce and produce.series each replace produce, whose default is then not used.
 	if !in.IsSet("topic.produce") && len(s.work.series) == 0 {
-		assume("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify)
+		assume("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify(""))
 	}
 	// The default record size is lowered if max.message.bytes or segment.bytes would reject it.
 	if _, lowered := in.impliedRecordSize("record.value"); lowered {

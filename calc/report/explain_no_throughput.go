@@ -19,7 +19,7 @@ func atExample(a *core.Answer) string {
 func whyNoThroughput(a *core.Answer) string {
 	size := outcome.Placed(a).Measured
 	if size == nil {
-		return "No throughput was specified. " + measured.HowToSpecify
+		return "No throughput was specified. " + measured.HowToSpecify("")
 	}
 	why, next := size.WhyUnknown("")
 	text := "The measured " + sizeText(a, size.AllReplicas()) + " does not give the throughput, because " + why + "."
