@@ -207,3 +207,17 @@ func TestBalancingLeavesAReplicaOnTheSmallDisks(t *testing.T) {
 	d.checkSwitch(t)
 	assert.Equal(t, "60 %", plain(view.Plain(d.open(t).plan().Placements[0].Figure)))
 }
+
+func TestNoFixOfASearchShrinksADisk(t *testing.T) {
+	t.Parallel()
+	for _, largest := range []float64{2000, 16000} {
+		p := listedDisks{sizes: []float64{2000, 2000, largest, largest}, percents: []float64{85, 35, 15, 15}, replicas: 3, growth: 5}.open(t)
+		p.SolveFor("retention")
+		fixes := p.plan().Fixes
+		i := slices.IndexFunc(fixes, func(fix view.Action) bool { return fix.Key == "disk" })
+		require.GreaterOrEqual(t, i, 0, "%v", fixes)
+		size := inGB(t, link.Decode(fixes[i].Value).Get("disk"))
+		assert.GreaterOrEqual(t, size, largest, fixes[i].Label)
+		assert.Equal(t, largest == 2000, size < 16000, "%s: equal disks need less", fixes[i].Label)
+	}
+}

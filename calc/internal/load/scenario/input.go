@@ -76,6 +76,8 @@ type Change struct {
 type Variation struct {
 	// LeastBrokers is the count below which a search for the brokers need not look, or 0.
 	LeastBrokers int
+	// LargestListed is the largest disk of a broker in a plan with several sizes, of which a sizing uses the smallest. It is 0 otherwise.
+	LargestListed units.Bytes
 	// IsBaseline marks the input of today's side of a comparison, whose topics have been running.
 	IsBaseline bool
 	// GrowthPassesLimits keeps the size limits of a change from ending the observed growth. Only limits that the user sets may end it.

@@ -21,7 +21,7 @@ func (d Disks) AtLeast(perBroker units.Bytes) []core.Pair {
 	each := units.Bytes(intmath.MulDivUp(int64(perBroker), 1, mostDirs(d.Scenario.WithoutAddedDir(d.Cluster))))
 	key, items, sizes := d.listedSizes()
 	if sizes == nil || slices.Max(sizes) <= each {
-		return d.Scenario.DiskSettings(max(perBroker, d.largestOfEach()), d.Units.SettingUp)
+		return d.Scenario.DiskSettings(max(perBroker, d.LargestOfEach()), d.Units.SettingUp)
 	}
 	for i, item := range items {
 		items[i] = strings.ReplaceAll(item, " ", "")
@@ -76,8 +76,8 @@ func (d Disks) hasUnequalDirs() bool {
 	return false
 }
 
-// largestOfEach returns the smallest disk of a whole broker with which no log directory shrinks. It is 0 if they are equal.
-func (d Disks) largestOfEach() (perBroker units.Bytes) {
+// LargestOfEach returns the smallest disk of a whole broker with which no log directory shrinks. It is 0 if they are equal.
+func (d Disks) LargestOfEach() (perBroker units.Bytes) {
 	if !d.hasUnequalDirs() {
 		return 0
 	}

@@ -6,7 +6,10 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/fit"
+	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -99,7 +102,7 @@ func (ad *adviser) largerDisk() (fix testedFix, ok bool) {
 	if ad.problem.LimitsReservation() { // no hardware adds to the reserved storage of a service
 		return fix, false
 	}
-	least := ad.attempt.SmallestDisk(ad.attempt.Limiting.Scaled)
+	least := max(ad.attempt.SmallestDisk(ad.attempt.Limiting.Scaled), largestDisk(ad.problem))
 	if requested := ad.hardwareForRequest(Disk); requested != nil {
 		least = max(least, requested.Disk)
 	}
@@ -110,6 +113,11 @@ func (ad *adviser) largerDisk() (fix testedFix, ok bool) {
 		value, _ := ad.problem.DiskSetting(units.Bytes(n))
 		return value
 	}))
+}
+
+// largestDisk returns the least that a fix may give each broker, so that no disk shrinks. It is 0 if the disks are equal.
+func largestDisk(p *problem.Problem) units.Bytes {
+	return max(p.Input.LargestListed, fit.Disks{Scenario: p.Scenario, Cluster: cluster.BrokersOf(p.Topics)}.LargestOfEach())
 }
 
 // moreBrokers starts with the brokers that the request needs, if they are a reasonable fix.

@@ -5,6 +5,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // This file has all uses of [scenario.Input].
@@ -18,12 +19,13 @@ type Input struct {
 	HasTotalStorage bool // it has the storage of all brokers together
 	ListsLevels     bool // disk.used has a level for each disk
 
-	ServiceID    string // the service that the user has chosen, or ""
-	LeastBrokers int    // the count below which a search need not look, or 0
-	Settings     []core.Pair
-	Assumed      []core.Assumption // what the caller has supplied in the user's place
-	Added        []string          // the topics that a change creates
-	Paused       []string          // the topics with a replica that is moving between log directories
+	ServiceID     string      // the service that the user has chosen, or ""
+	LeastBrokers  int         // the count below which a search need not look, or 0
+	LargestListed units.Bytes // see [scenario.Variation]
+	Settings      []core.Pair
+	Assumed       []core.Assumption // what the caller has supplied in the user's place
+	Added         []string          // the topics that a change creates
+	Paused        []string          // the topics with a replica that is moving between log directories
 	// IsDiskUsage reports whether a topic only stands for the data of disk.used.
 	IsDiskUsage func(topic string) bool
 }
@@ -33,7 +35,7 @@ func inputOf(s *scenario.Scenario) Input {
 	return Input{
 		IsChange: in.IsCompared(), IsPlan: in.Document != nil, IsObserved: cluster.Observed(in.Inventory) != nil, HasFiles: len(in.Files) > 0,
 		HasTotalStorage: in.HasTotalStorage(), ListsLevels: in.UsedLevels() != nil,
-		ServiceID: in.ServiceID, LeastBrokers: in.LeastBrokers, Settings: in.Settings, Assumed: in.Assumed,
+		ServiceID: in.ServiceID, LeastBrokers: in.LeastBrokers, LargestListed: in.LargestListed, Settings: in.Settings, Assumed: in.Assumed,
 		Added: in.AddedTopics(), Paused: cluster.PausedTopics(in.Inventory), IsDiskUsage: in.IsDiskUsage,
 	}
 }
