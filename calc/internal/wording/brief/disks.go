@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -330,3 +331,47 @@ type DeletesRecords struct{}
 
 // Phrase returns the warning.
 func (DeletesRecords) Phrase(w Words) Phrase { return w.Say("the change deletes records") }
+
+// AboveLimit is a disk of a running cluster that exceeds the maximum usage, and does not fill up.
+type AboveLimit struct {
+	Usage Usage
+	Limit Limit
+	At    units.Millis // 0 if it does so from the start
+	Until units.Millis // if not 0, the usage still grows after this simulated time
+
+	FirstDayOnly bool // all disks are within the limit afterwards
+}
+
+// Phrase returns words such as "above the 80 % limit: /data/a on broker 2 reaches 96 %".
+func (a AboveLimit) Phrase(w Words) Phrase {
+	reaches := w.Say("%s reaches %s", a.Usage.Disk, format.Share(a.Usage.Bytes, a.Usage.Size))
+	if a.FirstDayOnly {
+		return w.Say("above the %s limit only on the first day: %s, and then its usage falls", a.Limit, reaches)
+	}
+	if a.Until > 0 {
+		reaches = w.Say("%s within %s", reaches, Horizon(a.Until))
+	}
+	if a.At == 0 || a.At == units.Never {
+		return w.Say("above the %s limit: %s", a.Limit, reaches)
+	}
+	return w.Say("above the %s limit in %s: %s", a.Limit, format.Date(a.At), reaches)
+}
+
+// UsedShare is [format.Share] for a measured volume. One that is full is at least 100 %.
+func UsedShare(used, size units.Bytes) string {
+	if measured.IsFull(used, size) {
+		used = max(used, size)
+	}
+	return format.Share(used, size)
+}
+
+// Shown returns the name of a bar on a screen.
+func (b Bar) Shown() string { return cmp.Or(b.Caption, b.Label) }
+
+// Share returns the percentage of a bar: that of its measured usage, or else that of its peak.
+func (b Bar) Share() string {
+	if b.Used > 0 {
+		return UsedShare(b.Used, b.SizeToday())
+	}
+	return format.Share(b.Peak, b.SizeAtPeak())
+}

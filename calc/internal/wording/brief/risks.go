@@ -118,3 +118,60 @@ func (c MayCutShort) Phrase(w Words) Phrase {
 	return w.Say("above %s per partition, %s keeps less than %s of data, because of the default retention.bytes=%s",
 		c.Rate, c.Topic, c.Wanted, c.Limit.ShortText())
 }
+
+// OffsetsGrow continues a headline about disks whose brokers have no log cleaner.
+type OffsetsGrow struct{}
+
+// Phrase implements [Part].
+func (OffsetsGrow) Phrase(w Words) Phrase {
+	return w.Say("but %s grows without limit", "__consumer_offsets")
+}
+
+// CleanerOff is the setting that disables the log cleaner.
+type CleanerOff core.Pair
+
+// Phrase returns the cause and the step.
+func (c CleanerOff) Phrase(w Words) Phrase {
+	return w.Say("the log cleaner is disabled (%s=%s), so %s is never compacted. Make sure that the disks have room for a cleaning, then enable it and restart the brokers",
+		c.Key, c.Value, "__consumer_offsets")
+}
+
+// NoController is a controller that does not answer, with the brokers that do not answer either. Without a controller, nothing
+// fences a dead broker, so the metadata still lists it.
+type NoController Some
+
+// Phrase says that the quorum may be lost.
+func (n NoController) Phrase(w Words) Phrase {
+	switch n.Count {
+	case 0:
+		return w.Say("the controller does not answer, so the quorum may be lost")
+	case 1:
+		return w.Say("the controller and broker %s do not answer, so the quorum may be lost", n.Names)
+	}
+	return w.Say("the controller and brokers %s do not answer, so the quorum may be lost", n.Names)
+}
+
+// IgnoredKey is a name that looks like a broker's setting, but that Kafka does not have.
+type IgnoredKey struct {
+	Typed, Real string
+	Applied     bool // the figures use its value
+}
+
+// Phrase returns words such as "Kafka ignores log.retention.days: the real key is log.retention.hours".
+func (k IgnoredKey) Phrase(w Words) Phrase {
+	return w.Say("Kafka ignores %s: the real key is %s", k.Typed, k.Real)
+}
+
+// OfFigures qualifies an answer that has used the value. Otherwise it is empty.
+func (k IgnoredKey) OfFigures(w Words) Phrase {
+	if k.Applied {
+		return w.Say("the figures hold only once you set %s", k.Real)
+	}
+	return Phrase{}
+}
+
+// OfLog says what the name means for a log that somebody has observed.
+func (k IgnoredKey) OfLog(w Words) Phrase {
+	return w.Say("a broker starts with this line, but keeps its default. That probably explains what you see. "+
+		"Setting %s can delete the records that are stored today", k.Real)
+}

@@ -1,7 +1,10 @@
 package brief
 
 import (
+	"fmt"
+
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -233,3 +236,41 @@ type OfMetadata struct{ Finding Finding }
 
 // Phrase returns the result after its subject.
 func (m OfMetadata) Phrase(w Words) Phrase { return w.Say("remote log metadata: %s", m.Finding) }
+
+// CompactedMetadata is a __remote_log_metadata with cleanup.policy=compact.
+type CompactedMetadata struct{}
+
+// Phrase says what fails.
+func (CompactedMetadata) Phrase(w Words) Phrase {
+	return w.Say("%s is compacted, so uploads fail and the log cleaner deletes its events, which have no key", core.MetadataTopicName)
+}
+
+// SafeIfAsProperty is the verdict on a retention of the metadata that only a broker's property shows. A negative one is unlimited.
+type SafeIfAsProperty units.Millis
+
+// Phrase returns the sentence.
+func (retention SafeIfAsProperty) Phrase(w Words) Phrase {
+	if retention < 0 {
+		return w.Say("remote data is safe only if %s has an unlimited retention", core.MetadataTopicName)
+	}
+	return w.Say("remote data is safe only if %s has a retention of %s", core.MetadataTopicName, units.Millis(retention))
+}
+
+// PropertyOnlyCreates is the reason for [SafeIfAsProperty].
+type PropertyOnlyCreates struct{}
+
+// Phrase returns the sentence.
+func (PropertyOnlyCreates) Phrase(w Words) Phrase {
+	return w.Say("that value is from the broker's rlmm.config property, which does not change an existing topic")
+}
+
+// FitsWith labels a value with which the disks fit. until is the time for which they do, or 0 for any.
+func FitsWith(value string, until units.Millis) string {
+	if until > 0 {
+		return fmt.Sprintf("Fits for %s with %s", format.SpellOut(format.Horizon(until)), value)
+	}
+	return fmt.Sprintf("Fits with %s", value)
+}
+
+// SafeWith labels a value with which no remote data is at risk.
+func SafeWith(value string) string { return fmt.Sprintf("Safe with %s", value) }
