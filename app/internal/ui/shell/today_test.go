@@ -223,7 +223,9 @@ func TestTheClusterOfAManifestNamesItsToolAndWhatIsCalculated(t *testing.T) {
 
 func TestAMeasurementReplacesWhatWasTypedUnderToday(t *testing.T) {
 	t.Parallel()
-	const rates = `{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[0,"4e6"],[90000,"4e6"]]}]}}`
+	// The range of a single topic would be a series.
+	const rates = `{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[0,"4e6"],[90000,"4e6"]]},` +
+		`{"metric":{"topic":"logs"},"values":[[0,"3e5"],[90000,"3e5"]]}]}}`
 	const sizes = `{"version":1,"brokers":[{"broker":0,"logDirs":[{"logDir":"/data","error":null,"partitions":[{"partition":"orders-0","size":5000000000,"offsetLag":0,"isFuture":false}]}]}]}`
 	for name, text := range map[string]string{"rates": rates, "sizes": sizes} {
 		p := newPaster(t, startPage)
