@@ -146,7 +146,7 @@ func commandLine(command string, files []cluster.File, settings, changes []core.
 	return strings.Join(words, " ")
 }
 
-// usualLoadTime is how long that takes, unless the topic has a [cluster.ForKey].
+// usualLoadTime is how long a new topic takes to load its size, unless it has a [cluster.ForKey].
 const usualLoadTime = units.Hour
 
 // sizesAsLoads replaces the size of each new topic that has no throughput by a throughput that ends.

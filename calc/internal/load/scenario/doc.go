@@ -3,7 +3,7 @@
 //	Request ─► Load ─► Input ─► Input.Scenario ─► Scenario ─► a view
 //
 // A [Request] has what the user wrote. [Load] reads its notation once, into an [Input] of plain settings, and [Scenario.With] reads a
-// [Change] to that. Both use a [reader], which nothing else does. [Scenario.Edited] varies an input, and reads nothing.
+// [Change] to that. Both use a [reader], as does the baseline of a plan. [Scenario.Edited] varies an input without one.
 //
 // Each kind of question takes its view of the same merge: [Scenario.Cluster], [Scenario.Topic], [Scenario.Service] or [Scenario.Metadata].
 // Whether input is valid depends on the question. A service check, for example, turns an invalid topic into a verdict. So

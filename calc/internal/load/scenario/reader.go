@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// reader turns what a user has written into an [Input]. Only its methods know the notation, so nothing is read twice.
+// reader turns what a user has written into an [Input]. An edit of that input needs none.
 type reader struct {
 	in Input
 	// baseline is the scenario that a change is read for. It is nil for a request.

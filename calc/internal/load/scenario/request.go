@@ -9,7 +9,8 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Request is everything that a caller gives to [Load], in any notation. All parts are optional.
+// Request is everything that a caller gives to [Load], in any notation. All parts are optional. Of Link, LinkDefaults and Plan, only the
+// first that it has is used.
 type Request struct {
 	cluster.Input
 	Options

@@ -8,7 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file has all uses of [scenario.Input].
+// This file copies what the solver needs from [scenario.Input].
 
 // Input is what the solver needs to know about the user's input, beside the cluster that it describes.
 type Input struct {

@@ -36,7 +36,7 @@ func (t Target) IsTopicLimit() bool { return t == Retention || t == SizeLimit }
 // Question is a sizing question without its input.
 type Question struct {
 	For   Target
-	Topic string         // the only one whose retention is solved for; "": see [Problem.chooseVaried]
+	Topic string         // the only one whose retention, size limit or throughput is solved for; "": see [Problem.chooseVaried]
 	Named scenario.Named // the topics of a change; see [Problem.chooseNamed]
 	Seeds int
 	// IgnoreSolved accepts a setting for the value to solve for, which a form always sends.
