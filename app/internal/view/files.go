@@ -26,6 +26,8 @@ func FileName(f File) string {
 }
 
 // FurtherPaste is the name of a pasted text that cannot follow the first one.
+//
+//text:no
 const FurtherPaste = "Pasted text"
 
 // OriginalName returns the name under which a file was added. A saved plan has each output of a file under a name that starts with it.
