@@ -22,15 +22,3 @@ func times(n, thousandths int64) int64 { return share(n, thousandths, 1000) }
 func ratio(a, b int64) int64 { return share(1000, a, b) }
 
 func distance(a, b int64) int64 { return max(a-b, b-a) }
-
-// step returns the distance of two amounts, relative to their mean.
-func step(a, b int64) int64 { return ratio(2*distance(a, b), a+b) }
-
-// power raises a ratio to a power.
-func power(base int64, exponent int) int64 {
-	result := int64(1000)
-	for range exponent {
-		result = times(result, base)
-	}
-	return result
-}

@@ -22,8 +22,6 @@ type cell struct {
 // level returns the amount of a day on which every cell is as far from its usual share as this one. Levels have no daily cycle.
 func (c cell) level() int64 { return share(c.amount, wholeDay, c.weight) }
 
-func (c cell) rate() int64 { return share(c.amount, day, c.to-c.from) }
-
 // cells are consecutive, the youngest first.
 type cells []cell
 
@@ -39,13 +37,6 @@ func (all cells) levels() (levels []int64) {
 		levels = append(levels, c.level())
 	}
 	return levels
-}
-
-func (all cells) rates() (rates []int64) {
-	for _, c := range all {
-		rates = append(rates, c.rate())
-	}
-	return rates
 }
 
 // between returns the cells that begin between two ages.
@@ -73,7 +64,7 @@ func (all cells) noise() int64 {
 	var steps []int64
 	for i := 1; i < len(all); i++ {
 		if a, b := all[i-1].level(), all[i].level(); a+b > 0 {
-			steps = append(steps, step(a, b))
+			steps = append(steps, ratio(2*distance(a, b), a+b))
 		}
 	}
 	return intmath.Median(steps)

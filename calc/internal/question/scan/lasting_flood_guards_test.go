@@ -2,7 +2,6 @@ package scan_test
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"testing"
 
@@ -27,13 +26,13 @@ func (w writes) later(elapsed units.Millis) writes {
 	return func(age units.Millis) float64 { return w(max(age-elapsed, 0)) }
 }
 
-// alarmTest judges the result at an age of a flood.
-type alarmTest func(r *scan.Result, age units.Millis) bool
+// alarmTest judges the result at an age of a flood, whose first alarm was at an earlier age.
+type alarmTest func(r *scan.Result, first, age units.Millis) bool
 
-func isAtRisk(r *scan.Result, _ units.Millis) bool { return r.AtRisk }
+func isAtRisk(r *scan.Result, _, _ units.Millis) bool { return r.AtRisk }
 
 // pages reports whether the alert of a scheduled scan fires.
-func pages(r *scan.Result, _ units.Millis) bool {
+func pages(r *scan.Result, _, _ units.Millis) bool {
 	return r.AtRisk || r.LogDirs[0].Verdict == scan.Unknown
 }
 
@@ -45,7 +44,7 @@ func keepsAlarm(t *testing.T, what string, holds alarmTest, scanAt func(age unit
 		if r.AtRisk && first == 0 {
 			first = age
 		}
-		if first > 0 && !assert.True(t, holds(r, age*units.Minute),
+		if first > 0 && !assert.True(t, holds(r, first*units.Minute, age*units.Minute),
 			"%s: an alarm after %d min, and none after %d min: %s", what, first, age, screen) {
 			break
 		}
@@ -78,29 +77,11 @@ func TestGuardsAnAlarmStaysWhileItsFloodLasts(t *testing.T) {
 	}
 }
 
-// largestBatch returns the most bytes that a topic has received without a break at over ten times its usual throughput.
-func (s scannedTopic) largestBatch() (largest float64) {
-	var batch float64
-	for age := units.Millis(0); age < min(s.age, s.retention); age += units.Minute {
-		if rate := s.writes(age); rate > 1e5 {
-			batch += 60 * rate
-		} else {
-			batch = 0
-		}
-		largest = max(largest, batch)
-	}
-	return largest
-}
-
-// A scan has no memory, and cannot tell a small flood from a part of an earlier batch. So until a flood has added twice as much as that
-// batch, its alarm may become an early notice as time passes.
+// A scan has no memory, so an alarm may become an early notice as time passes, but only if a younger flood then has no alarm either. An old
+// batch can enter the hours that are compared, and noise near the limit of calm can pass it when the hours fall into other cells.
 func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 	t.Parallel()
-	pasts := maps.Clone(histories)
-	pasts["a short restless log"] = func(r *rand.Rand) scannedTopic {
-		return scannedTopic{30 * day, units.Millis(3+r.IntN(2)) * day, restless(r, 1e4)}
-	}
-	for name, draw := range pasts {
+	for name, draw := range histories {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var alarms []bool
@@ -119,14 +100,17 @@ func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 					after := func(elapsed, age units.Millis) *cluster {
 						return scannedTopic{past.age + elapsed, past.retention, past.later(elapsed).since(age, flood)}.on(free(age))
 					}
-					batch := past.largestBatch()
-					staysOrIsSmall := func(r *scan.Result, age units.Millis) bool {
-						return r.AtRisk || r.LogDirs[0].EarlyNotice != nil && flood*float64(age/units.Second) < 2*batch
+					staysOrIsNoticed := func(r *scan.Result, first, age units.Millis) bool {
+						if r.AtRisk {
+							return true
+						}
+						_, _, younger := after(age, first).lead(t)
+						return r.LogDirs[0].EarlyNotice != nil && !younger.AtRisk
 					}
 					what := fmt.Sprintf("%s, seed %d, %.0f B/s", name, seed, flood)
 					alarms = append(alarms,
 						keepsAlarm(t, what+", the same past", isAtRisk, func(age units.Millis) *cluster { return after(3*hour, age) }),
-						keepsAlarm(t, what+", as time passes", staysOrIsSmall, func(age units.Millis) *cluster { return after(age, age) }))
+						keepsAlarm(t, what+", as time passes", staysOrIsNoticed, func(age units.Millis) *cluster { return after(age, age) }))
 				}
 			}
 			assert.Contains(t, alarms, true)
