@@ -118,10 +118,7 @@ func (c *content) addPlan(p *ui.Page) {
 	if p.Store.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Store.Plan.Cluster) {
 		c.dataNote = "every log directory"
 	}
-	cluster, rows := onScreen(p.Store.Plan, plan.Solved)
-	if c.inputs = cluster; len(rows) == 1 { // a picture's caption has room for one topic
-		c.inputs = slices.Concat(rows[0], cluster)
-	}
+	c.inputs, c.tried = sidesInCaption(p.Store.Plan, plan.Solved)
 	c.addCurve(plan)
 	if len(p.Store.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
@@ -167,6 +164,24 @@ func (c *content) addRunning(p *ui.Page) {
 			c.scan = scan.Data
 		}
 	}
+}
+
+// sidesInCaption returns the inputs of a plan. Of a change to a typed cluster, those are today's, because its usage is a share of today's
+// disks. tried then has the values that differ.
+func sidesInCaption(d *view.Document, solved view.Pairs) (inputs, tried view.Pairs) {
+	inCaption := func(d *view.Document, solved view.Pairs) view.Pairs {
+		cluster, rows := onScreen(d, solved)
+		if len(rows) == 1 { // a caption has room for one topic
+			return slices.Concat(rows[0], cluster)
+		}
+		return cluster
+	}
+	planned := inCaption(d, solved)
+	if d.Baseline == nil {
+		return planned, nil
+	}
+	today := inCaption(d.Baseline, nil)
+	return today, slices.DeleteFunc(planned, func(p view.Pair) bool { return slices.Contains(today, p) })
 }
 
 func theme() string { return cmp.Or(ui.If(browser.IsDark(), "dark"), "light") }
