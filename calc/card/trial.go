@@ -48,6 +48,9 @@ func (b *builder) addTrial() {
 		}
 		b.warnOf(t.Loss)
 	}
+	if t.Verdict != nil && t.Loss != "" && t.Verdict.Brief().Cause != "" { // the drawing replaces the cause, which may say that the rest is deleted too
+		b.Headline = slices.Concat(b.Headline, plain(" "+t.Verdict.Brief().Cause))
+	}
 	if t.Player != nil {
 		b.options = b.options.With(link.Try, link.Encode(t.Changes))
 	}

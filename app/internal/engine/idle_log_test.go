@@ -104,3 +104,11 @@ func TestSharedFigureWarnsOfALoss(t *testing.T) {
 		assert.Equal(t, warnings, strings.Contains(figure.Alt, "The change deletes records. Today:"), figure.Alt)
 	}
 }
+
+func TestSharedFigureSaysThatAnIdleLogIsEmptied(t *testing.T) {
+	t.Parallel()
+	for tried, isEmptied := range map[string]bool{"1d": true, "-1": false} {
+		figure := open(t, "v=1&produce=0&partition.size=5GB&oldest.record=5d&retention.ms=7d&try=retention.ms%3D"+tried).sharedFigure()
+		assert.Equal(t, isEmptied, strings.Contains(figure.Markdown, "retention deletes the rest"), figure.Markdown)
+	}
+}

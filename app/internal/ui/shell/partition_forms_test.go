@@ -241,7 +241,8 @@ func (d drawnPartition) checkCards(v *visitor, cards []sharedCard) {
 		assert.Equal(t, v.text(view.PartTodayTotal), opened.text(view.PartTodayTotal), "the link of card %d has the stored log", i)
 		assert.Equal(t, v.text(peak), opened.text(peak), "the link of card %d", i)
 		if i == len(cards)-1 {
-			assert.Contains(t, squeezed(headline), squeezed(strings.TrimSuffix(strings.ReplaceAll(c.headline, "&#39;", "'"), ".")))
+			fullStop := regexp.MustCompile(`\.(\D|$)`) // the screen's headline has none
+			assert.Contains(t, fullStop.ReplaceAllString(squeezed(headline), "$1"), fullStop.ReplaceAllString(squeezed(strings.ReplaceAll(c.headline, "&#39;", "'")), "$1"))
 			assert.Equal(t, view.Tried(v.Page.Store.Options), view.Tried(opened.Page.Store.Options))
 		}
 	}
