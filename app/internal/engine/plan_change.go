@@ -40,6 +40,9 @@ func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
 	if used, size := c.Change.WithCut(); size > 0 {
 		v.Course.WithCut = answer.Percent(used, size)
 	}
+	if used, size := c.Change.Restored(); size > 0 {
+		v.Course.Restored = answer.Percent(used, size)
+	}
 	drawing := outlookOf(p, c)
 	for i, width := range view.CourseWidths {
 		drawing.Width, drawing.Height = width, courseHeights[i]

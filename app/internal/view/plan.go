@@ -240,15 +240,16 @@ type Case struct {
 
 // Course is the fullest disk of a change over time.
 type Course struct {
-	Label   string
-	Charts  []Chart // for each of [CourseWidths]
-	Period  string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
-	After   string  `json:",omitempty"` // the level that the change itself leads to, if a side keeps rising
-	WithCut string  `json:",omitempty"` // the level until the restore of a cut without a load
-	Reached string  `json:",omitempty"` // the size of the fullest disk at the level of normal operation, if autoscaling enlarges it
-	Scanned *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
-	Undated string  `json:",omitempty"` // the field for today's retention, if that would date the curve
-	IsRough bool    `json:",omitempty"` // the curve has dates even so, which that retention can delay
+	Label    string
+	Charts   []Chart // for each of [CourseWidths]
+	Period   string  `json:",omitempty"` // of the forecast, if it was entered or the throughput grows
+	After    string  `json:",omitempty"` // the level that the change itself leads to, if a side keeps rising
+	WithCut  string  `json:",omitempty"` // the level until the restore of a cut without a load
+	Restored string  `json:",omitempty"` // the level after that restore
+	Reached  string  `json:",omitempty"` // the size of the fullest disk at the level of normal operation, if autoscaling enlarges it
+	Scanned  *Chart  `json:",omitempty"` // the forecast of a scan, in place of Charts
+	Undated  string  `json:",omitempty"` // the field for today's retention, if that would date the curve
+	IsRough  bool    `json:",omitempty"` // the curve has dates even so, which that retention can delay
 
 	GrowthEnds bool `json:",omitempty"` // the observed growth is that of the logs, and nothing is added to their level
 }

@@ -146,6 +146,7 @@ func (v *View) usagePair(disk pair) pair {
 	if cases := v.answer.Cases; len(cases) > 0 && v.problems == nil && (v.isChanged || v.answer.Solved != nil) {
 		usage.Try.Text = cases[0].Figure
 		if course := v.course(); course.WithCut != "" {
+			usage.Try.Text = cmp.Or(course.Restored, usage.Try.Text)
 			usage.Hint = fmt.Sprintf("after the restore; %s with the cut", course.WithCut)
 		} else if course.GrowthEnds {
 			usage.Hint = "after the change"

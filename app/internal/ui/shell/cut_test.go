@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -59,5 +60,15 @@ func TestTonightsCutComesBeforeTheLargerDisks(t *testing.T) {
 		assert.NotRegexp(t, "disks first|comes late", report+script.Text+strings.Join(script.Warnings, " "))
 
 		assert.Regexp(t, `step_restore\(\) \{\s+no_day`, v.fill("retention.restore=auto").commands().Text)
+	})
+}
+
+func TestAGrowingDiskHasTheLevelsOfItsStages(t *testing.T) {
+	inJanuary2000(t, func(t *testing.T) {
+		v := visit(t, store.EmptyChangeLink()).fill("today:brokers=6 today:disk=2 today:disk.used=93 today:retention.ms=7d today:replication.factor=3")
+		v.fill("today:disk.growth=60GB/day retention.ms=6d disk=3TB retention.restore=3d")
+		assert.Regexp(t, "^70 %", v.usage(), "2.1 TB on the new disks")
+		assert.Regexp(t, `In spite of the cut, today's disks reach 89.%`, fmt.Sprint(v.answer().Causes[1:3]), "it is among the two findings in view")
+		assert.NotContains(t, v.fill("retention.ms=4d").allText(), "In spite of the cut")
 	})
 }

@@ -166,6 +166,7 @@ func (c *Cluster) addEvent(d *brief.Draft) {
 	}
 	if until := e.UntilSpace; until.Size > 0 && c.Disks.limit().Status(until.Bytes, until.Size) != brief.OK {
 		d.Add(brief.Entry{Rank: brief.Risk, Status: brief.Tight, Says: e.BeforeSpace(d.Words())})
+		d.CauseLines = slices.Concat([]brief.Part{e.BeforeSpace(d.Words())}, d.CauseLines) // the cut misses its purpose, so no finding may hide that
 	}
 	if e.Leads && !e.Anyway.IsInTime() {
 		d.Add(brief.Entry{Rank: brief.Risk, Says: e.Apart(d.Words())})
