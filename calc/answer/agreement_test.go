@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/inventory"
@@ -31,6 +32,8 @@ func pairs(text string) (settings []core.Pair) {
 	}
 	return settings
 }
+
+func edits(text string) conf.Edits { return edits(text) }
 
 func ask(t require.TestingT, s *answer.Scenario, q answer.Question) *answer.Answer {
 	a, err := answer.Ask(context.Background(), s, q)
@@ -174,7 +177,7 @@ func checkEveryFixFits(t *rapid.T, c cluster, sized *answer.Answer) {
 	var fixes [][]core.Pair
 	for _, v := range ask(t, s, answer.Service{ID: "apache-kafka"}).Detail.([]provider.Verdict) {
 		for _, f := range v.Fixes {
-			fixes = append(fixes, append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...))
+			fixes = append(fixes, append([]core.Pair{{Key: f.Key, Value: f.Value}}, link.PairsOf(f.Also)...))
 		}
 	}
 	for _, finding := range ask(t, s, answer.Partition{}).Findings(t.Context()) {

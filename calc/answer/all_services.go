@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -178,7 +179,7 @@ func (j *job) onPlan(plan string) *job {
 	if plan == "" {
 		return j
 	}
-	return &job{j.ctx, j.scenario.With(nil, core.Pair{Key: "plan", Value: plan})}
+	return &job{j.ctx, j.scenario.with(conf.Edit{Key: "plan", Value: plan})}
 }
 
 // sharedAssumptions returns the assumptions of all rows, without those that depend on the service.

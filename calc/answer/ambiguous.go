@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -25,7 +24,7 @@ func (j *job) otherMeanings(q Question, s *scenario.Scenario) (all []reading) {
 			ifSo:  ifSo, isUnlikely: true,
 			guess: []brief.Part{w.Say("%s", value.Doubt)},
 		}
-		if len(value.Other) > 1 || !j.rejects(q, r, names.WithoutTopic(value.Other[0].Key)) {
+		if len(value.Other) > 1 || !j.rejects(q, r, value.Other[0].Key) {
 			all = append(all, r)
 		}
 	}

@@ -201,7 +201,7 @@ func TestASolvedRetentionHoldsWithTheLongPause(t *testing.T) {
 	value := solved.on(t, s.String()).Plan().Solved
 	require.Len(t, value, 1)
 	assert.NotEqual(t, solved.on(t, s.twin()).Plan().Solved, value)
-	a := asked{question: answer.Cluster{}, settings: topic}.on(t, s.String(), value[0].Key+"="+value[0].Value)
+	a := asked{question: answer.Cluster{}, settings: topic}.on(t, s.String(), value[0].Target()+"="+value[0].Value)
 	assert.Equal(t, "ok", a.Brief().Status, sentencesOfBrief(a.Brief()))
 }
 

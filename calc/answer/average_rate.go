@@ -3,6 +3,7 @@ package answer
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -20,7 +21,7 @@ func addAverageRate(d *brief.Draft, j *job, all *cluster.Description) {
 			t.Produce.Above(peak.Scaled(int64(length), int64(units.Day)))
 	}
 	if j.scenario.in.Given("topic.peak") != nil && j.scenario.in.Given(notation.PeakIncluded.Key) == nil && slices.ContainsFunc(all.Topics, mayBeAverage) {
-		step := brief.Step{Type: brief.AsTyped(notation.PeakIncluded), For: "if the throughput is the daily average"}
+		step := brief.Step{Type: conf.TopicPeakIncluded.To(true).String(), For: "if the throughput is the daily average"}
 		d.Add(brief.Entry{Rank: brief.Note, Next: []brief.Step{step}})
 	}
 }

@@ -133,9 +133,9 @@ func TestSolvedChangeJustFits(t *testing.T) {
 			a := ask(t, q.Baseline.With(nil, pairs(change)...), q)
 			require.Len(t, a.Plan().Solved, 1, form)
 			solved := a.Plan().Solved[0]
-			assert.True(t, strings.HasPrefix(solved.Key, q.Topic), solved)
+			assert.True(t, strings.HasPrefix(solved.Target(), q.Topic), solved)
 			assert.NotContains(t, a.Brief().Headline, "delet", form)
-			assert.InDelta(t, 0.79, shareAfter(comparedClusters(t, settings, change+" "+solved.Key+"="+solved.Value)), 0.01, "%s %s", form, solved)
+			assert.InDelta(t, 0.79, shareAfter(comparedClusters(t, settings, change+" "+solved.Target()+"="+solved.Value)), 0.01, "%s %s", form, solved)
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -74,7 +74,7 @@ func (s *Scenario) asLongAs(ctx context.Context, before *Answer, changed *fit.Cl
 		return before
 	}
 	again, err := s.edited(func(in *scenario.Input) {
-		in.Settings = append(slices.Clip(in.Settings), core.Pair{Key: "horizon", Value: horizon.Text()})
+		in.Settings = append(slices.Clip(in.Settings), conf.Horizon.To(horizon))
 	}).judgeToday(ctx)
 	if err != nil {
 		return before

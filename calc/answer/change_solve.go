@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/internal/question/solver"
@@ -40,13 +40,13 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 }
 
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
-func (c change) shortest(q Size, a *Answer, solved []core.Pair) []core.Pair {
+func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
 	factor := a.factor
 	hasOwnRates := c.after.in.Input.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
 	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Input.Document != nil {
 		return solved
 	}
-	return []core.Pair{{Key: "topic.produce", Value: factor.String() + "x"}}
+	return conf.Edits{conf.TopicProduce.ToText(factor.String() + "x")}
 }
 
 // solve searches from today's data, and then compares the solution with today.
@@ -68,7 +68,7 @@ func (c change) solve(q Size) (*Answer, error) {
 		return a, c.ctx.Err()
 	}
 	solution := c
-	solution.after = c.after.With(nil, c.shortest(q, a, p.Solved)...)
+	solution.after = c.after.with(c.shortest(q, a, p.Solved)...)
 	checked, err := solution.compare(Cluster{Seeds: q.Seeds, AnswerOnly: true})
 	if err != nil {
 		return nil, err

@@ -122,7 +122,7 @@ func TestFixesAndSolutionsLeaveRoomForObservedGrowth(t *testing.T) {
 			a := solvedFromToday(t, today, changes, q)
 			assert.Contains(t, sentencesOfBrief(a.Brief()), "1 year of the observed growth")
 			solved := a.Plan().Solved[0]
-			holds(solved.Key + "=" + solved.Value)
+			holds(solved.Target() + "=" + solved.Value)
 		}
 	}
 }

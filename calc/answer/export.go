@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -17,7 +18,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -27,7 +27,7 @@ type Change struct {
 	// Before is the baseline. If it is nil, the settings of After are the change, and its files are the baseline.
 	Before, After *Scenario
 	// Restated are settings of After that are part of the change even if Before has them. The running cluster may not.
-	Restated []core.Pair
+	Restated conf.Edits
 	// FromDefaults makes Kafka's defaults the baseline of the selected topic.
 	FromDefaults bool
 	// Write, if not nil, writes the change of each topic, for example as an edit of the file that declares it.
@@ -139,8 +139,8 @@ func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange
 }
 
 // addedSettings returns the user's settings that are part of the change.
-func (c Change) addedSettings() link.Pairs {
-	var before []core.Pair
+func (c Change) addedSettings() conf.Edits {
+	var before conf.Edits
 	if c.Before != nil {
 		before = c.Before.in.Input.Settings
 	}
@@ -154,12 +154,12 @@ func (c Change) ofOtherTopics(topic string) (keys []string) {
 		changed = append(changed, c.After.in.DroppedSince(c.Before.in)...)
 	}
 	for _, p := range changed {
-		name, key, isNamed := names.CutTopic(p.Key)
+		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
 		row, _, known := core.SettingOf(key)
 		isOfNewTopic := slices.Contains(c.After.in.Input.AddedTopics(), name)
 		isChange := isNamed && known && (!row.Own || isOfNewTopic || c.changesCount(name, row.Key, p.Value))
 		if isChange && name != topic && name != core.MetadataTopicName && c.After.link == nil {
-			keys = append(keys, p.Key)
+			keys = append(keys, p.Target())
 		}
 	}
 	return keys
@@ -175,9 +175,9 @@ func (c Change) changesCount(topic, key, value string) bool {
 
 // applied returns the cluster after the export of a topic. changed are the exported configs, which may reach fewer or more topics
 // than the settings that they were made from.
-func (c Change) applied(topic string, changed []core.Pair) *Scenario {
+func (c Change) applied(topic string, changed conf.Edits) *Scenario {
 	if c.Running != nil {
-		return c.Running.With(nil, changed...)
+		return c.Running.with(changed...)
 	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
 		return c.After.forSelected()
 	}
@@ -186,19 +186,19 @@ func (c Change) applied(topic string, changed []core.Pair) *Scenario {
 		return slices.Contains(c.After.in.Input.AddedTopics(), name)
 	})
 	for _, p := range c.addedSettings() {
-		if row, synonym, _ := core.SettingOf(p.Key); synonym != nil && !row.Own && !row.Broker { // a default of all topics
-			replaced = append(replaced, p.Key)
+		if row, synonym, _ := core.SettingOf(p.Target()); synonym != nil && !row.Own && !row.Broker { // a default of all topics
+			replaced = append(replaced, p.Target())
 		}
 	}
 	return c.After.forSelected().edited(func(in *scenario.Input) {
-		in.Settings = slices.Concat(link.Pairs(in.Settings).Without(replaced...), changed)
+		in.Settings = slices.Concat(in.Settings.Without(replaced...), changed)
 	})
 }
 
 // unnamedInternal returns an error if settings would alter one of Kafka's own topics only because the files have no other.
 func (c Change) unnamedInternal(t *TopicChange) error {
 	in := c.After.in
-	isNamed := c.After.link != nil || in.Input.Selected != "" || len(in.Input.Files) == 0 || link.Pairs(in.Input.Settings).Get("topic.name") != ""
+	isNamed := c.After.link != nil || in.Input.Selected != "" || len(in.Input.Files) == 0 || in.Input.Settings.Get("topic.name") != ""
 	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Input.Settings, cluster.AltersTopic) {
 		return nil
 	}

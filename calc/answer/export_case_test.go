@@ -186,7 +186,7 @@ func changeBetween(today, changes caseInput) (c answer.Change, err error) {
 		c.After = answer.LoadDocument(plan, answer.Input{Topic: today.Topic})
 	}
 	if isChange && !today.has("--plan") {
-		c.Before, c.After, c.Restated = c.After, c.After.With(changes.Files, changes.Settings...), changes.Settings
+		c.Before, c.After, c.Restated = c.After, c.After.With(changes.Files, changes.Settings...), link.Pairs(changes.Settings).Edits()
 	}
 	return c, err
 }

@@ -108,7 +108,7 @@ func commandsOfStep(m answer.Moves, step answer.PlacementStep) string {
 }
 
 func changeTo(today *answer.Scenario, settings string) answer.Change {
-	return answer.Change{Before: today, After: today.With(nil, pairs(settings)...), Restated: pairs(settings)}
+	return answer.Change{Before: today, After: today.With(nil, pairs(settings)...), Restated: edits(settings)}
 }
 
 func exportBoth(t *testing.T, c answer.Change) (e bothExports) {

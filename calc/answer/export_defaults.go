@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -17,10 +17,10 @@ import (
 // This file follows the lines for server.properties to the other topics that inherit them.
 
 // asBrokerDefaults returns some settings of a topic as the broker settings that all topics inherit.
-func asBrokerDefaults(settings []core.Pair) (defaults []core.Pair) {
+func asBrokerDefaults(settings conf.Edits) (defaults conf.Edits) {
 	for _, p := range settings {
-		if row, _, _ := core.SettingOf(names.WithoutTopic(p.Key)); len(row.Inherits) > 0 {
-			defaults = append(defaults, core.Pair{Key: row.Inherits[0].Key, Value: p.Value})
+		if row, _, _ := core.SettingOf(p.Key); len(row.Inherits) > 0 {
+			defaults = append(defaults, conf.Edit{Key: row.Inherits[0].Key, Value: p.Value})
 		}
 	}
 	return defaults
@@ -29,7 +29,7 @@ func asBrokerDefaults(settings []core.Pair) (defaults []core.Pair) {
 // typedDefaults returns the topic configs whose broker setting the change names, such as retention.ms for log.retention.hours.
 func (c Change) typedDefaults() (keys []string) {
 	for _, p := range c.addedSettings() {
-		if row, synonym, _ := core.SettingOf(p.Key); synonym != nil && !row.Own {
+		if row, synonym, _ := core.SettingOf(p.Target()); synonym != nil && !row.Own {
 			keys = append(keys, row.Key)
 		}
 	}
@@ -50,7 +50,7 @@ func (c Change) showDefaults(t *TopicChange) {
 
 // cutByDefaults returns the topics that may lose records to new broker defaults, if the input has several. It is an error if another topic
 // is known to lose some, unless the change names that broker setting itself.
-func (c Change) cutByDefaults(defaults []core.Pair) (topics []string, err error) {
+func (c Change) cutByDefaults(defaults conf.Edits) (topics []string, err error) {
 	today := cmp.Or(c.Before, c.After).in
 	d, typed := today.Described(scenario.Plan{OneTopic: true}), c.typedDefaults()
 	if today.Input.Selected == "" || len(d.Topics) < 2 {
@@ -61,7 +61,7 @@ func (c Change) cutByDefaults(defaults []core.Pair) (topics []string, err error)
 		t := &d.Topics[i]
 		for _, p := range defaults {
 			row, _, _ := core.SettingOf(p.Key)
-			mayLose, loses := lossByDefault(today, d, t, core.Pair{Key: row.Key, Value: p.Value})
+			mayLose, loses := lossByDefault(today, d, t, conf.Edit{Key: row.Key, Value: p.Value})
 			if mayLose {
 				topics = append(topics, t.Name)
 			}
@@ -79,7 +79,7 @@ func (c Change) cutByDefaults(defaults []core.Pair) (topics []string, err error)
 }
 
 // lossByDefault reports whether a topic may lose records if a config is inherited from the brokers, and whether the input shows that it does.
-func lossByDefault(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic, config core.Pair) (mayLose, loses bool) {
+func lossByDefault(s *scenario.Scenario, d *cluster.Description, t *cluster.Topic, config conf.Edit) (mayLose, loses bool) {
 	if !cluster.IsUserTopic(t) {
 		return false, false
 	}

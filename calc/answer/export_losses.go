@@ -7,9 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -168,9 +167,9 @@ func (l *exportLosses) undescribed(described, inheriting []string) (losses []adv
 
 // state words the losses. running has the files of the cluster, and altered are all changed configs as topic:key. inheriting are the
 // topics that can lose records to lines for the brokers.
-func (l *exportLosses) state(running *Scenario, altered []core.Pair, inheriting []string) (s statedLosses) {
-	certain := slices.DeleteFunc(slices.Clone(altered), func(p core.Pair) bool {
-		return names.WithoutTopic(p.Key) == "retention.bytes" && slices.Contains(l.limited, names.TopicOf(p.Key))
+func (l *exportLosses) state(running *Scenario, altered conf.Edits, inheriting []string) (s statedLosses) {
+	certain := slices.DeleteFunc(slices.Clone(altered), func(p conf.Edit) bool {
+		return p.Sets(conf.RetentionBytes) && slices.Contains(l.limited, p.Topic)
 	})
 	deletion := running.deletion(certain)
 	s.records = format.SpellOut(deletion.Text)

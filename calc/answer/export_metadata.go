@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file exports the settings of __remote_log_metadata. Brokers read their property for its retention only when they
@@ -18,7 +18,7 @@ import (
 
 // ofMetadata returns the change of the metadata topic, or nil.
 func (c Change) ofMetadata(format export.Format) *TopicChange {
-	var old, oldSettings link.Pairs
+	var old, oldSettings conf.Edits
 	inv := c.After.Inventory()
 	if c.Before != nil {
 		old = c.Before.in.MetadataSettings()
@@ -33,7 +33,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	}
 	if c.Before == nil && c.After.link != nil && format == export.KafkaConfigs { // a link has the pasted values among its settings
 		if today := c.After.in.Today(core.MetadataTopicName); today.Complete {
-			changes = slices.DeleteFunc(changes, func(p core.Pair) bool { return scenario.HasValue(today.Overrides, p) })
+			changes = slices.DeleteFunc(changes, func(p conf.Edit) bool { return scenario.HasValue(today.Overrides, p) })
 		}
 	}
 	if len(changes) == 0 {
@@ -44,23 +44,23 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 		t.Read = &inv.Topics[i]
 	}
 	running := t.Read != nil && t.Read.Live
-	var baseline link.Pairs
+	var baseline conf.Edits
 	if !running {
 		baseline = baseline.With("retention.ms", cmp.Or(oldSettings.Get(effect.MetadataRetention), metadataProperty(inv)))
 	}
 	for i := 0; i < len(changes) && t.Read != nil; i++ {
-		if s, _ := t.Read.Setting(changes[i].Key); s.Origin != kafkaconf.OriginInherited {
+		if s, _ := t.Read.Setting(changes[i].Target()); s.Origin != kafkaconf.OriginInherited {
 			baseline = baseline.With(s.Key, s.Value) // a missing setting is empty, and adds nothing
 		}
 	}
 	t.today = c.todayOf(t.Name, old)
 	t.today.Complete = false // without its override, the brokers' retention would delete the metadata
-	t.Before = link.Input(slices.Concat(baseline, old))
-	t.After = link.Input(slices.Concat(baseline, old, changes))
+	t.Before = core.InputOf(slices.Concat(baseline, old))
+	t.After = core.InputOf(slices.Concat(baseline, old, changes))
 	for _, p := range changes {
-		from, _ := t.Before.KafkaValue(p.Key)
-		if to, _ := t.After.KafkaValue(p.Key); from == to && !running { // the running topic may have another value
-			t.Before.Reset(p.Key)
+		from, _ := t.Before.KafkaValue(p.Target())
+		if to, _ := t.After.KafkaValue(p.Target()); from == to && !running { // the running topic may have another value
+			t.Before.Reset(p.Target())
 		}
 	}
 	return t
@@ -91,8 +91,8 @@ func (c Change) changesMoreThanMetadata() bool {
 }
 
 // added returns the settings that are new, changed or restated. prefix is what their keys lack.
-func (c Change) added(prefix string, before, after []core.Pair) link.Pairs {
-	return slices.DeleteFunc(slices.Clone(after), func(p core.Pair) bool {
-		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, core.Pair{Key: prefix + p.Key, Value: p.Value})
+func (c Change) added(prefix string, before, after conf.Edits) conf.Edits {
+	return slices.DeleteFunc(slices.Clone(after), func(p conf.Edit) bool {
+		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, conf.ReadEdit(prefix+p.Target(), p.Value))
 	})
 }

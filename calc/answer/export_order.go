@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -46,12 +44,12 @@ func (o *exportOrder) add(t *TopicChange, text string) {
 	}
 	kept := t.keptBeyond(effect.SetIn(t.Before))
 	for _, key := range slices.Sorted(maps.Keys(kept)) {
-		part.current = append(part.current, core.Pair{Key: names.WithTopic(t.Name, key), Value: kept[key]})
+		part.current = append(part.current, conf.Edit{Topic: t.Name, Key: key, Value: kept[key]})
 	}
 	from := countIn(t.Before, conf.Partitions)
 	to := countIn(t.After, conf.Partitions)
 	if 0 < from && from < to {
-		part.partitions = []core.Pair{{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(to)}}
+		part.partitions = conf.Edits{conf.Partitions.To(int64(to)).For(t.Name)}
 	}
 	part.deletes = slices.ContainsFunc(t.effectOf(t.After, effect.ConfigOf).Changes, func(c effect.Change) bool {
 		return c.Loss == effect.Retained || c.Side == effect.RemoteReads || c.Side == effect.TieringStays
@@ -133,7 +131,7 @@ func (r *resolvedPlan) warnOfBrokers(e *Exported) {
 
 // minimums returns the min.insync.replicas that the topics which move between brokers have when the moves start.
 func (r *resolvedPlan) minimums() (all []advice.Minimum) {
-	var stated []core.Pair
+	var stated conf.Edits
 	if r.today != nil {
 		stated = r.today.Input.Settings
 	}

@@ -23,8 +23,8 @@ import (
 // ordersChange returns a change of topic orders. running is the overrides that the files show.
 func ordersChange(running, before, after string) *TopicChange {
 	return &TopicChange{
-		Name: "orders", Before: link.Input(typedPairs(before)), After: link.Input(typedPairs(after)), Typed: typedPairs(after),
-		today: scenario.Today{Overrides: typedPairs(running)},
+		Name: "orders", Before: link.Input(typedPairs(before)), After: link.Input(typedPairs(after)), Typed: link.Pairs(typedPairs(after)).Edits(),
+		today: scenario.Today{Overrides: link.Pairs(typedPairs(running)).Edits()},
 	}
 }
 

@@ -181,13 +181,13 @@ func collidingNames(topics []scenario.StatedTopic) error {
 
 var countKeys = []string{"partitions", "replication.factor"}
 
-func countSettings(partitions, replicas string) link.Pairs {
-	return link.Pairs{{Key: "partitions", Value: partitions}, {Key: "replication.factor", Value: replicas}}
+func countSettings(partitions, replicas string) conf.Edits {
+	return conf.Edits{conf.Partitions.ToText(partitions), conf.ReplicationFactor.ToText(replicas)}
 }
 
 // answeredSettings returns the counts and the solved retention of each topic of an answer, which may be nil.
-func answeredSettings(a *Answer) map[string]link.Pairs {
-	all := map[string]link.Pairs{}
+func answeredSettings(a *Answer) map[string]conf.Edits {
+	all := map[string]conf.Edits{}
 	if a == nil {
 		return all
 	}
@@ -198,7 +198,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 			count(t.Name, strconv.Itoa(t.Partitions), strconv.Itoa(t.Replication))
 		}
 		for _, p := range solvedConfigs(a) {
-			topic, key, _ := names.CutTopic(p.Key)
+			topic, key, _ := p.Topic, p.Key, p.Topic != ""
 			all[topic] = all[topic].With(key, p.Value)
 		}
 	case a.logDirs != nil:
@@ -218,7 +218,7 @@ func answeredSettings(a *Answer) map[string]link.Pairs {
 }
 
 // solvedConfigs returns the topic configs that a [Size] question has solved, as topic:key.
-func solvedConfigs(a *Answer) (settings []core.Pair) {
+func solvedConfigs(a *Answer) (settings conf.Edits) {
 	r := a.solution
 	if r == nil || !r.Fits {
 		return nil
@@ -231,7 +231,7 @@ func solvedConfigs(a *Answer) (settings []core.Pair) {
 			if solver.IsOptional(r, key) {
 				continue
 			}
-			settings = append(settings, core.Pair{Key: t.Name + ":" + key, Value: strconv.FormatInt(t.Config[key], 10)})
+			settings = append(settings, conf.Edit{Topic: t.Name, Key: key, Value: strconv.FormatInt(t.Config[key], 10)})
 		}
 	}
 	return settings
@@ -254,7 +254,7 @@ type planExport struct {
 
 	// Names of topics, for the warnings.
 	created, existing, losing, assumedPartitions, assumedReplicas, defaultRetention, unread, refused []string
-	altered                                                                                          []core.Pair // as topic:key
+	altered                                                                                          conf.Edits // as topic:key
 }
 
 // askForPartitions asks for the count of each new topic that a plan leaves open and has sized as one replicated partition. One
@@ -272,7 +272,7 @@ func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Expo
 		exists = exists || p.compared.before[t.Name].Name != ""
 		if counts.Get("partitions") == "1" && replicas != "1" && !exists && !t.Runs && !t.Today.Complete && t.Origin("partitions") == scenario.Assumed {
 			names = append(names, t.Name)
-			asked.Needs = append(asked.Needs, core.Pair{Key: t.Name + ":partitions", Value: replicas})
+			asked.Needs = append(asked.Needs, conf.Partitions.ToText(replicas).For(t.Name))
 		}
 	}
 	if names != nil {
@@ -313,10 +313,10 @@ func (p *planExport) addUndescribed() {
 
 func (p *planExport) add(t scenario.StatedTopic) {
 	answered := p.resolved.answered[t.Name]
-	chosen := func() link.Pairs {
+	chosen := func() conf.Edits {
 		return slices.Concat(t.With(scenario.Typed, scenario.Solved), answered.Without(countKeys...))
 	}
-	own := func() link.Pairs {
+	own := func() conf.Edits {
 		return slices.Concat(t.With(scenario.Typed, scenario.Read, scenario.Solved), answered.Without(countKeys...))
 	}
 	if was, exists := p.compared.before[t.Name]; exists || p.resolved.describesToday && cluster.IsCreatedByKafka(t.Name) {
@@ -336,7 +336,7 @@ func (p *planExport) add(t scenario.StatedTopic) {
 }
 
 // addNew adds a topic with all its settings. counts apply unless it has its own.
-func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
+func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 	p.created = append(p.created, t.Name)
 	if t.Origin("partitions") == scenario.Assumed {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
@@ -348,15 +348,15 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 	} else if isAssumed {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)
 	}
-	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s core.Pair) bool {
-		row, _, _ := core.SettingOf(s.Key)
-		isOfToday := p.resolved.describesToday && row.Broker && !p.compared.named[s.Key]
-		return isOfToday || t.IsPastedDefault(s) || s.Key == effect.MetadataRetention && p.format != export.Properties
+	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s conf.Edit) bool {
+		row, _, _ := core.SettingOf(s.Target())
+		isOfToday := p.resolved.describesToday && row.Broker && !p.compared.named[s.Target()]
+		return isOfToday || t.IsPastedDefault(s) || s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && p.format != export.Properties
 	})
-	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s core.Pair) bool { return p.inherits(t.Name, s) })
-	change := &TopicChange{Name: t.Name, Typed: all, After: link.Input(all), today: t.Today}
+	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s conf.Edit) bool { return p.inherits(t.Name, s) })
+	change := &TopicChange{Name: t.Name, Typed: all, After: core.InputOf(all), today: t.Today}
 	if p.format != KafkaTopics {
-		change.Before = link.Input(t.Today.Overrides.Only(countKeys...))
+		change.Before = core.InputOf(t.Today.Overrides.Only(countKeys...))
 		p.write(change)
 		if len(t.Today.Overrides) > 0 || p.format == export.Properties { // a new topic has no old values to restore
 			p.addUndo(change, p.format)
@@ -371,25 +371,27 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts link.Pairs) {
 
 // inherits reports whether a new topic has a config only from the brokers in the files. Some broker defaults, such as
 // min.insync.replicas, have the name of the topic config.
-func (p *planExport) inherits(topic string, s core.Pair) bool {
-	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Key)
-	isTyped := names.HasKey(p.resolved.source.in.Input.Settings, s.Key, names.WithTopic(topic, s.Key))
-	isDefault := func(b inventory.Setting) bool { return core.Pair{Key: b.Key, Value: b.Value} == s }
+func (p *planExport) inherits(topic string, s conf.Edit) bool {
+	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Target())
+	isTyped := p.resolved.source.in.Input.Settings.Has(s.Target(), names.WithTopic(topic, s.Target()))
+	isDefault := func(b inventory.Setting) bool { return conf.Edit{Key: b.Key, Value: b.Value} == s }
 	return !isDeclared && !isTyped && slices.ContainsFunc(p.resolved.source.Inventory().Broker, isDefault)
 }
 
 // addExisting adds the difference between a running topic and the settings that the plan has chosen for it. A value that was only read
 // is none of those, because a command would turn an inherited value into an override.
-func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
+func (p *planExport) addExisting(t scenario.StatedTopic, own conf.Edits) {
 	if t.Runs { // a count that only the sizes suggest is no change
-		own = slices.DeleteFunc(own, func(s core.Pair) bool { return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == "" })
+		own = slices.DeleteFunc(own, func(s conf.Edit) bool {
+			return slices.Contains(countKeys, s.Target()) && t.Today.Overrides.Get(s.Target()) == ""
+		})
 	}
 	var ofBrokers []string
 	for _, s := range t.Shared {
-		row, synonym, _ := core.SettingOf(s.Key)
-		isTyped := slices.Contains(p.resolved.source.in.Input.Settings, s) && s.Key != effect.MetadataRetention
+		row, synonym, _ := core.SettingOf(s.Target())
+		isTyped := slices.Contains(p.resolved.source.in.Input.Settings, s) && !s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs)
 		if t.Runs && isTyped && !row.Own && (row.Broker || synonym != nil) {
-			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
 		}
 	}
 	if ofBrokers != nil {
@@ -407,11 +409,11 @@ func (p *planExport) addExisting(t scenario.StatedTopic, own link.Pairs) {
 }
 
 // changeFromToday returns the change that gives an existing topic some settings.
-func changeFromToday(t scenario.StatedTopic, own link.Pairs) *TopicChange {
+func changeFromToday(t scenario.StatedTopic, own conf.Edits) *TopicChange {
 	today := slices.Concat(t.Shared.Only("kafka.version"), t.Today.Brokers, t.Today.Overrides)
 	return &TopicChange{
 		Name: t.Name, Typed: slices.Concat(t.Today.Overrides, own), today: t.Today,
-		Before: link.Input(today), After: link.Input(slices.Concat(today, own)),
+		Before: core.InputOf(today), After: core.InputOf(slices.Concat(today, own)),
 	}
 }
 
@@ -494,13 +496,13 @@ func (p *planExport) textOf(t *TopicChange) (o export.Output) {
 }
 
 func (p *planExport) create(t *TopicChange) {
-	var configs []core.Pair
+	var configs conf.Edits
 	elsewhere := map[export.Scope][]string{}
 	for _, s := range t.Diff(core.Input{}).Settings {
 		if s.Scope != export.TopicScope {
 			elsewhere[s.Scope] = append(elsewhere[s.Scope], s.Key+"="+s.After)
 		} else if !s.Remove {
-			configs = append(configs, core.Pair{Key: s.Key, Value: s.After})
+			configs = append(configs, conf.Edit{Key: s.Key, Value: s.After})
 		}
 	}
 	count := func(key string) string {

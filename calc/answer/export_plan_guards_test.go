@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/link"
 )
 
 func TestGuardsAChangeOfASavedPlanIsExported(t *testing.T) {
@@ -128,7 +129,7 @@ func TestGuardsAChangeOfAPlannedChangeStartsFromToday(t *testing.T) {
 	for days := 1; days < 10; days++ {
 		change := pairs(fmt.Sprintf("orders:retention=%dd", days))
 		for _, format := range []export.Format{export.KafkaConfigs, export.Strimzi, export.Terraform} {
-			said := saidBy(answer.Change{Before: saved, After: saved.With(nil, change...), Restated: change}.Export(t.Context(), format))
+			said := saidBy(answer.Change{Before: saved, After: saved.With(nil, change...), Restated: link.Pairs(change).Edits()}.Export(t.Context(), format))
 			assert.Equal(t, days < 7, strings.Contains(said, "permanently deletes"), said)
 			assert.NotRegexp(t, "UNDO.*172800000", said)
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -14,7 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -23,7 +22,7 @@ import (
 type resolvedPlan struct {
 	source   *Scenario
 	answer   *Answer               // nil if the scenario asks nothing
-	answered map[string]link.Pairs // the counts and the solved retention of each topic
+	answered map[string]conf.Edits // the counts and the solved retention of each topic
 
 	today          *scenario.Scenario // the cluster that the scenario changes, or nil
 	needs          scenario.Reassignment
@@ -157,10 +156,10 @@ func (r *resolvedPlan) solved() *Scenario {
 	settings := solvedConfigs(r.answer)
 	if solution := r.answer.solution; solution != nil && solution.Fits {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
-			settings = append(settings, core.Pair{Key: "brokers", Value: strconv.Itoa(*solution.Brokers)})
+			settings = append(settings, conf.Brokers.To(int64(*solution.Brokers)))
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
 			disks := s.in.DiskSettings(*solution.DiskBytes, units.Bytes.ShortText)
-			if !s.in.KeepsReplicas() || s.With(nil, disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
+			if !s.in.KeepsReplicas() || s.with(disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
 				settings = append(settings, disks...)
 			}
 		}
@@ -168,11 +167,11 @@ func (r *resolvedPlan) solved() *Scenario {
 	if d := s.in.Input.Document; d != nil { // an omitted count would otherwise follow the real brokers
 		for _, row := range d.Topics {
 			if count := r.answered[row.Label()].Get("partitions"); count != "" && len(row.Today) == 0 {
-				settings = append(settings, core.Pair{Key: row.Label() + ":partitions", Value: count})
+				settings = append(settings, conf.Partitions.ToText(count).For(row.Label()))
 			}
 		}
 	}
-	return s.With(nil, settings...)
+	return s.with(settings...)
 }
 
 // forSelected returns the scenario in which topic settings without a name apply only to the selected topic, in any question.

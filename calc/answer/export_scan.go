@@ -16,7 +16,7 @@ func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 	for _, c := range scan.Changes(a.scanned, true) {
 		var settings []string
 		for _, p := range c.Settings {
-			settings = append(settings, p.Key+"="+p.Value)
+			settings = append(settings, p.Target()+"="+p.Value)
 		}
 		title := strings.Join(settings, " ")
 		switch {

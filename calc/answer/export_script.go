@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -20,7 +19,7 @@ import (
 
 // scriptOf returns the script for all parts of the export, with some cuts that end.
 func (r *resolvedPlan) scriptOf(cuts []exportedCut) (script advice.Script) {
-	short := map[*exportPart][]core.Pair{}
+	short := map[*exportPart]conf.Edits{}
 	for _, c := range cuts {
 		short[c.exportPart] = c.short
 	}
@@ -37,11 +36,11 @@ func (r *resolvedPlan) scriptOf(cuts []exportedCut) (script advice.Script) {
 }
 
 // inScript returns the change of a topic that exists. short are its limits that are cut.
-func (r *resolvedPlan) inScript(p *exportPart, short []core.Pair) advice.ScriptTopic {
+func (r *resolvedPlan) inScript(p *exportPart, short conf.Edits) advice.ScriptTopic {
 	c := p.change
 	t := advice.ScriptTopic{Name: p.topic, Known: c.known(), Waits: r.waitsForMoves(*p)}
 	for _, s := range c.advised() {
-		isCut := names.HasKey(short, s.Key)
+		isCut := short.Has(s.Key)
 		switch s = c.withExpectedValue(s, isCut); {
 		case !isCut:
 			t.Lasting = append(t.Lasting, s)
@@ -52,7 +51,7 @@ func (r *resolvedPlan) inScript(p *exportPart, short []core.Pair) advice.ScriptT
 	for _, key := range advice.EnforcedBy(t.Lasting) {
 		if !slices.ContainsFunc(slices.Concat(t.Cut, t.Lasting), func(s advice.Setting) bool { return s.Key == key }) {
 			assumed, _ := c.After.KafkaValue(key)
-			t.Enforced = append(t.Enforced, core.Pair{Key: key, Value: cmp.Or(t.Known[key], assumed)})
+			t.Enforced = append(t.Enforced, conf.Edit{Key: key, Value: cmp.Or(t.Known[key], assumed)})
 		}
 	}
 	if advice.AddsPartitions(p.text) {
@@ -173,7 +172,7 @@ func leftOverride(script advice.Script) string {
 
 // lacksRetention reports whether nobody has stated the retention time that is cut.
 func (c exportedCut) lacksRetention() bool {
-	return names.HasKey(c.short, "retention.ms") && slices.ContainsFunc(c.change.advised(), func(s advice.Setting) bool {
+	return c.short.Has("retention.ms") && slices.ContainsFunc(c.change.advised(), func(s advice.Setting) bool {
 		return s.Key == "retention.ms" && s.Before == "" && !s.Inherited
 	})
 }

@@ -35,7 +35,7 @@ func (s *Scenario) tooEarly(ctx context.Context, today *Scenario) string {
 	if !changesWrites || len(rest) == 0 {
 		return ""
 	}
-	early, err := change{ctx: ctx, before: today, after: today.With(nil, rest...).asToday()}.verdict(0)
+	early, err := change{ctx: ctx, before: today, after: today.with(rest...).asToday()}.verdict(0)
 	if err != nil || !early.disks.RisesAboveLimit() {
 		return ""
 	}

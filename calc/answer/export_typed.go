@@ -3,28 +3,28 @@ package answer
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file exports the change of a topic that nobody has read from a broker.
 
 // addTyped adds the change of a topic whose config of today was only typed or declared. Its resource has more than the plan knows, so
 // only the changed lines are written, and no undo command restores a value that nobody has read.
-func (p *planExport) addTyped(t scenario.StatedTopic, own link.Pairs, today scenario.TypedToday) {
+func (p *planExport) addTyped(t scenario.StatedTopic, own conf.Edits, today scenario.TypedToday) {
 	var ofBrokers []string
 	for _, s := range t.Shared {
-		if row, _, _ := core.SettingOf(s.Key); !row.Own && !scenario.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
-			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+		if row, _, _ := core.SettingOf(s.Target()); !row.Own && !scenario.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
+			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
 		}
 	}
 	if ofBrokers != nil {
 		p.leaveToBrokers(ofBrokers)
 	}
-	change := &TopicChange{Name: t.Name, Typed: own, Before: link.Input(today.Settings), After: link.Input(own), onlyChanged: true}
+	change := &TopicChange{Name: t.Name, Typed: own, Before: core.InputOf(today.Settings), After: core.InputOf(own), onlyChanged: true}
 	switch {
 	case change.settings() == nil && !change.changesCounts():
 	case p.leavesToService(p.resolved.source, change):

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/export"
 )
 
@@ -19,7 +19,7 @@ func (r *resolvedPlan) warnOfUnbalanced(ctx context.Context, e *Exported, format
 	if !unassigned || e.Text == "" || format == export.Properties {
 		return
 	}
-	kafka, err := Ask(ctx, r.solved().With(nil, core.Pair{Key: "placement", Value: "kafka"}), Cluster{AnswerOnly: true})
+	kafka, err := Ask(ctx, r.solved().with(conf.Edit{Key: "placement", Value: "kafka"}), Cluster{AnswerOnly: true})
 	if err != nil || kafka.disks.Worst.Size == 0 {
 		return
 	}

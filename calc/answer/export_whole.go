@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file exports a comparison for all its topics. Those of the baseline exist, and its settings only describe them.
@@ -97,7 +97,7 @@ type comparedTopics struct {
 	before  map[string]scenario.StatedTopic
 	named   map[string]bool // the keys of the change, as topic:key
 	unnamed []string        // the topics that a setting without their name can delete records of
-	cutBy   core.Pair       // such a setting
+	cutBy   conf.Edit       // such a setting
 }
 
 // readBaseline notes the topics of today. The error is an [*Invalid].
@@ -113,22 +113,22 @@ func (p *planExport) readBaseline(ctx context.Context) error {
 		}
 	}
 	for _, s := range p.resolved.source.in.SettingsSince(p.resolved.today) {
-		c.named[scenario.KafkaKey(s.Key)] = true
+		c.named[scenario.KafkaKey(s.Target())] = true
 	}
 	p.compared = c
 	return nil
 }
 
 // addCompared adds the difference between the two sides of a topic. own are its settings after the change.
-func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
+func (p *planExport) addCompared(was, t scenario.StatedTopic, own conf.Edits) {
 	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
-	changed := slices.DeleteFunc(own, func(s core.Pair) bool { return scenario.HasValue(had, s) })
-	var shared link.Pairs
+	changed := slices.DeleteFunc(own, func(s conf.Edit) bool { return scenario.HasValue(had, s) })
+	var shared conf.Edits
 	var ofBrokers []string
 	for _, s := range t.Shared {
-		if row, _, _ := core.SettingOf(s.Key); !row.Own && p.compared.named[s.Key] && s.Key != effect.MetadataRetention && !slices.Contains(shared, s) {
+		if row, _, _ := core.SettingOf(s.Target()); !row.Own && p.compared.named[s.Target()] && !s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && !slices.Contains(shared, s) {
 			shared = append(shared, s)
-			ofBrokers = append(ofBrokers, s.Key+"="+s.Value)
+			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
 		}
 	}
 	if ofBrokers != nil {
@@ -139,17 +139,17 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own link.Pairs) {
 	before := slices.Concat(t.Today.Brokers, was.Shared, t.Today.Overrides, had)
 	change := &TopicChange{
 		Name: t.Name, Read: p.resolved.read[t.Name], Typed: slices.Concat(had, changed), today: p.resolved.change.todayOf(t.Name, p.resolved.today.Input.Settings),
-		Before: link.Input(before), After: link.Input(slices.Concat(before, changed)),
+		Before: core.InputOf(before), After: core.InputOf(slices.Concat(before, changed)),
 	}
 	if t.Today.Complete && t.Today.Overrides.Get("remote.storage.enable") == "" {
 		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 	}
-	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s core.Pair) bool { return p.compared.named[t.Name+":"+s.Key] })
+	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s conf.Edit) bool { return p.compared.named[t.Name+":"+s.Target()] })
 	change.startFrom(p.current(t.Name))
-	if e := change.effectOf(link.Input(slices.Concat(before, unnamed)), effect.SetIn); e.Loss == effect.Retained {
+	if e := change.effectOf(core.InputOf(slices.Concat(before, unnamed)), effect.SetIn); e.Loss == effect.Retained {
 		worst := e.Changes[0]
 		p.compared.unnamed = append(p.compared.unnamed, t.Name)
-		p.compared.cutBy = core.Pair{Key: worst.Key, Value: cmp.Or(unnamed.Get(worst.Key), worst.After)}
+		p.compared.cutBy = conf.Edit{Key: worst.Key, Value: cmp.Or(unnamed.Get(worst.Key), worst.After)}
 	}
 	p.noteLoss(change, effect.SetIn)
 	if t.Name == cluster.DefaultTopic && !t.Runs && change.Read == nil {

@@ -47,7 +47,7 @@ func requireOneVerdict(t *rapid.T, view card.View, q answer.Question, file, sett
 	loaded := loadAny(settings+" "+strings.Replace(options, "service="+state.Options.Get(link.Service), "", 1), file)
 	want := ask(t, loaded, q)
 	ofFiles, err := card.New(card.Source{View: view, State: state, Files: &fleet.Input{
-		Files: []fleet.File{{Name: "file1", Data: []byte(file)}}, Inventory: loaded.Inventory(), Settings: pairs(settings), Topics: []string{selected},
+		Files: []fleet.File{{Name: "file1", Data: []byte(file)}}, Inventory: loaded.Inventory(), Settings: edits(settings), Topics: []string{selected},
 	}})
 	require.NoError(t, err)
 	statuses := map[string]chart.Status{"ok": chart.OK, "tight": chart.Warning, "fails": chart.Error, "unknown": chart.Unknown}

@@ -2,7 +2,6 @@ package answer
 
 import (
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -31,10 +30,10 @@ func qualifyLargerDisk(d *brief.Draft, s *Scenario) {
 
 // enlarges reports whether the setting disk makes a declared volume larger than it is today.
 func (s *Scenario) enlarges(declared units.Bytes, today *Scenario) bool {
-	if !names.HasKey(s.in.SettingsSince(today.in), conf.Disk.String()) {
+	if !s.in.SettingsSince(today.in).Has(conf.Disk.String()) {
 		return false
 	}
-	if names.HasKey(today.in.Input.Settings, conf.Disk.String()) {
+	if today.in.Input.Settings.Has(conf.Disk.String()) {
 		declared = today.largestVolume()
 	}
 	return s.largestVolume() > declared

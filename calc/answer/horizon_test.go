@@ -147,14 +147,14 @@ func TestLossesAreMeasuredAgainstToday(t *testing.T) {
 	t.Parallel()
 	for _, q := range []answer.Question{answer.Cluster{}, answer.Size{For: "disk"}} {
 		b := ask(t, steadyCluster(t, "", "ledger:retention.ms=2d"), q).Brief()
-		assert.Equal(t, pairs("ledger:retention.ms=2592000000"), b.Shortened)
+		assert.Equal(t, edits("ledger:retention.ms=2592000000"), b.Shortened)
 		assert.Regexp(t, "(?i)deletes records", b.Headline)
 	}
 	row := inventory.Source{Name: "new.csv", Data: []byte("topic,topic.produce,segment.bytes,retention.ms\nnew,1kB/s,1MiB,90d\n")}
 	added := scenarioOf("", append(sourcesOf(t, "testdata/steady-snapshot.json"), row)...)
 	assert.NotContains(t, ask(t, added, answer.Size{For: "retention", Topic: "new"}).Brief().Headline, "deletes")
 	solved := ask(t, steadyCluster(t, "", "ledger:topic.produce=2kB/s"), answer.Size{For: "retention", Topic: "ledger"})
-	assert.Equal(t, pairs("ledger:retention.ms=2592000000"), solved.Brief().Shortened)
+	assert.Equal(t, edits("ledger:retention.ms=2592000000"), solved.Brief().Shortened)
 
 	longer := ask(t, steadyCluster(t, "", "ledger:retention.ms=365d"), answer.Cluster{}).Brief()
 	assert.Empty(t, longer.Shortened)

@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -130,8 +131,8 @@ func TestGuardsATieredTopicGetsItsLimitUnderTheLocalKey(t *testing.T) {
 	t.Parallel()
 	today := load(overfilled + "busy:remote.storage.enable=true")
 	a := ask(t, today, forSizeLimit)
-	assert.Equal(t, pairs("busy:local.retention.bytes=103GB quiet:retention.bytes=103GB"), a.Plan().Solved)
-	assert.True(t, comparesOK(t, today, a.Plan().Solved...))
+	assert.Equal(t, edits("busy:local.retention.bytes=103GB quiet:retention.bytes=103GB"), a.Plan().Solved)
+	assert.True(t, comparesOK(t, today, link.PairsOf(a.Plan().Solved)...))
 }
 
 func TestALimitAtTodaysTrafficKeepsItsConditions(t *testing.T) {

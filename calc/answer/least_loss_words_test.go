@@ -11,6 +11,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -42,11 +43,11 @@ func TestGuardsNoTopicLosesRecordsSoThatAnotherGetsAHigherLimit(t *testing.T) {
 				}
 				jsonOf(t, a, &fields)
 				assert.Equal(t, guaranteedLimit(a), limitIn(t, b.Reading), disk)
-				assert.True(t, comparesOK(t, today, a.Plan().Solved...), disk)
+				assert.True(t, comparesOK(t, today, link.PairsOf(a.Plan().Solved)...), disk)
 				if fitsToday {
 					assert.Contains(t, b.Headline, "the disks need no new size limit", disk)
 					assert.Empty(t, b.Shortened, disk)
-					assert.Equal(t, pairs("orders:retention.bytes=-1 quiet:retention.bytes=-1 capped:retention.bytes=5GB"), a.Plan().Solved)
+					assert.Equal(t, edits("orders:retention.bytes=-1 quiet:retention.bytes=-1 capped:retention.bytes=5GB"), a.Plan().Solved)
 					assert.Nil(t, fields.AtTraffic, "-1 on all topics would fill the disks")
 					continue
 				}

@@ -44,7 +44,7 @@ func TestGuardsEveryQuestionNamesTheTopicThatLosesRecords(t *testing.T) {
 			"cluster":            ask(t, load(brokers+change, topics), answer.Cluster{AnswerOnly: true}),
 		} {
 			b := a.Brief()
-			assert.ElementsMatch(t, pairs(want), b.Shortened, "%s %s", name, change)
+			assert.ElementsMatch(t, edits(want), b.Shortened, "%s %s", name, change)
 			assert.Equal(t, want != "", strings.Contains(b.Headline, "deletes"), "%s %s: %s", name, change, b.Headline)
 		}
 	}

@@ -128,7 +128,7 @@ func TestGuardsSolvingAChangeLeavesUnnamedTopicsAlone(t *testing.T) {
 			assert.Contains(t, a.Brief().Headline, name)
 			assert.Contains(t, fmt.Sprint(a.Plan().Solved), name+":")
 		}
-		entered, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs(changes)...).With(nil, a.Plan().Solved...))
+		entered, err := answer.CompareClusters(t.Context(), today, today.With(nil, pairs(changes)...).With(nil, link.PairsOf(a.Plan().Solved)...))
 		require.NoError(t, err)
 		assert.InDelta(t, 0.79, float64(entered.Brief().Transition.Highest)/3e12, 0.011, changes)
 	}
@@ -165,7 +165,7 @@ func TestGuardsALongerRetentionIsNotSolvedBelowTodays(t *testing.T) {
 		assert.Empty(t, a.Brief().Shortened, days)
 		assert.Equal(t, isHeld, strings.Contains(findings, "Today's retention stays"), findings)
 		assert.Equal(t, !isHeld, strings.Contains(findings, "requested retention stays for topic audit"), findings)
-		assert.Equal(t, isHeld, link.Pairs(a.Plan().Solved).Get("audit:retention.ms") == "90d", days)
+		assert.Equal(t, isHeld, a.Plan().Solved.Get("audit:retention.ms") == "90d", days)
 		assert.Equal(t, isHeld, a.Detail.(*sizing.Result).Topics[2].Config["retention.ms"] == int64(90*units.Day), days)
 	}
 }

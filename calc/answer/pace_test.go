@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -69,8 +70,8 @@ func TestAValueThatThePaceLimitsIsTheHighestThatFits(t *testing.T) {
 				a := q.on(t, p.String())
 				solved := a.Plan().Solved
 				require.Len(t, solved, 1)
-				assert.Equal(t, "ok", p.statusOf(t, solved[0].Key+"="+solved[0].Value), solved)
-				assert.NotEqual(t, "ok", p.statusOf(t, slightlyMore(t, solved[0])), solved)
+				assert.Equal(t, "ok", p.statusOf(t, solved[0].String()), solved)
+				assert.NotEqual(t, "ok", p.statusOf(t, slightlyMore(t, link.PairsOf(solved)[0])), solved)
 				assert.Contains(t, sentencesOfBrief(a.Brief()), "disks start empty")
 
 				// The larger disk is the smallest at which the maximum decides.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -95,7 +96,7 @@ func TestGuardsAProposedSizeLimitDoesNotEndTheObservedGrowth(t *testing.T) {
 	require.NoError(t, err)
 	assert.False(t, typed.ExceedsLimit())
 
-	proposed := comparer{job: j}.Verdict(limit)
+	proposed := comparer{job: j}.Verdict(link.Pairs(limit).Edits())
 	require.NotNil(t, proposed.Disks)
 	assert.True(t, proposed.Disks.ExceedsLimit())
 	assert.False(t, proposed.Fits)
@@ -112,7 +113,7 @@ func TestGuardsAProbeFollowsTheStagesOfAnEvent(t *testing.T) {
 	require.NotNil(t, shown.disks.Event())
 
 	_, sale = compared(today.ctx, today.scenario, sale.asToday(), false)
-	probe := comparer{job: &job{today.ctx, sale}}.Verdict(limit)
+	probe := comparer{job: &job{today.ctx, sale}}.Verdict(link.Pairs(limit).Edits())
 	require.NotNil(t, probe.Disks)
 	assert.Equal(t, shown.disks.Event(), probe.Disks.Event())
 }
@@ -122,7 +123,7 @@ func TestGuardsTheProbeOfATopicGetsAllDoubts(t *testing.T) {
 	const topic = "brokers=3 partitions=12 retention=30d throughput=5MB/s disk=2TB"
 	fits := func(settings string) bool {
 		j := jobOf(t, settings)
-		return comparer{job: j, topic: j.scenario}.Verdict(typedPairs("retention.bytes=300GB")).Fits
+		return comparer{job: j, topic: j.scenario}.Verdict(link.Pairs(typedPairs("retention.bytes=300GB")).Edits()).Fits
 	}
 	assert.False(t, fits(topic), "three replicas would fill the disks")
 	assert.True(t, fits(topic+" replicas=1"))

@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -53,7 +54,7 @@ func TestBothFiguresAndMorePartitionsComeTrue(t *testing.T) {
 		assert.Equal(t, balanced.Detail.(*sizing.Result).Brokers, out.Other.Brokers)
 
 		require.NotNil(t, plan.MorePartitions, settings)
-		counts := asArguments(plan.MorePartitions.Settings)
+		counts := asArguments(link.PairsOf(plan.MorePartitions.Settings))
 		assert.NotContains(t, counts, "audit", "it holds under 5 % of the data")
 		assert.Equal(t, plan.MorePartitions.Value, ask(t, load(settings+counts, unevenTopics), answer.Size{}).Plan().SolvedText)
 	}
@@ -80,10 +81,10 @@ func TestAChosenPlacementLeads(t *testing.T) {
 	t.Parallel()
 	q := answer.Size{AnswerOnly: true, Leading: true}
 	open := ask(t, load("disk=1TB", unevenTopics), q).Plan()
-	assert.Equal(t, pairs("brokers=12 placement=balanced"), open.Solved)
+	assert.Equal(t, edits("brokers=12 placement=balanced"), open.Solved)
 	assert.Len(t, open.Unbalanced.Cases[0].Disks, 12)
 	assert.Equal(t, "fails", open.Unbalanced.Cases[0].Status)
-	assert.Equal(t, pairs("brokers=12"), ask(t, load("disk=1TB placement=balanced", unevenTopics), q).Plan().Solved)
+	assert.Equal(t, edits("brokers=12"), ask(t, load("disk=1TB placement=balanced", unevenTopics), q).Plan().Solved)
 	assert.Empty(t, ask(t, load("disk=1TB placement=kafka", unevenTopics), q).Plan().Solved)
 	assert.Regexp(t, `^Each broker needs [^,]*, or .* with balanced replicas`, ask(t, load("brokers=12 placement=kafka", unevenTopics), q).Brief().Headline)
 }
@@ -94,7 +95,7 @@ func TestPartitionsThatExceedADiskAreSplit(t *testing.T) {
 	for _, settings := range []string{"disk=2TB", "disk=2TB placement=balanced"} {
 		offer := ask(t, load(settings, sheet), answer.Size{}).Plan().MorePartitions
 		require.NotNil(t, offer, settings)
-		counts := asArguments(offer.Settings)
+		counts := asArguments(link.PairsOf(offer.Settings))
 		assert.Regexp(t, `^ orders:partitions=\d+ clicks:partitions=\d+$`, counts)
 		assert.Equal(t, offer.Value, ask(t, load(settings+counts, sheet), answer.Size{AnswerOnly: true}).Plan().SolvedText)
 	}
@@ -117,7 +118,7 @@ func TestMorePartitionsAreOnlyForNewTopicsThatDoNotGrowWithThem(t *testing.T) {
 		require.Len(t, plan.Placements, 2, settings)
 		return plan.MorePartitions
 	}
-	assert.Equal(t, pairs("partitions=16"), offer("throughput=50MB/s").Settings)
+	assert.Equal(t, edits("partitions=16"), offer("throughput=50MB/s").Settings)
 	assert.Nil(t, offer("throughput=50MB/s retention.bytes=2TB"))
 	assert.Nil(t, offer("produce=5MB/s"))
 	assert.Nil(t, offer("topic.size=30TB"))
@@ -130,7 +131,7 @@ func TestQuestionsChooseTheSamePlacement(t *testing.T) {
 	for _, settings := range []string{"brokers=9", "brokers=6 log.dirs=2", "brokers=9 survive=broker", "brokers=3 log.dirs=4 survive=broker"} {
 		settings += " racks=3"
 		sized := ask(t, load(settings, unevenTopics), answer.Size{})
-		bought := load(settings+asArguments(sized.Plan().Solved), unevenTopics)
+		bought := load(settings+asArguments(link.PairsOf(sized.Plan().Solved)), unevenTopics)
 		fit := ask(t, bought, answer.Cluster{})
 		assert.InEpsilon(t, int64(sized.Fullest.Peak), int64(fit.Fullest.Peak), 0.005, settings)
 		for _, a := range []*answer.Answer{fit, ask(t, bought, answer.Service{ID: "apache-kafka"})} {
@@ -149,7 +150,7 @@ func TestRetentionOfOneChosenTopic(t *testing.T) {
 	a := ask(t, load(disks, unevenTopics), answer.Size{For: sizing.Retention, Topic: "clicks"})
 	// The others keep 2.11 TB and their segments, which leaves about 1.05 TB for 3 MB/s.
 	assert.Regexp(t, "^Topic clicks can keep 4.days", a.Brief().Headline)
-	solved := asArguments(a.Plan().Solved)
+	solved := asArguments(link.PairsOf(a.Plan().Solved))
 	assert.Regexp(t, `^ clicks:retention.ms=(4d|9\dh)$`, solved)
 	assert.Equal(t, "ok", ask(t, load(disks+solved, unevenTopics), answer.Cluster{}).Brief().Status)
 	assert.Len(t, ask(t, load(disks, unevenTopics), answer.Size{For: sizing.Retention}).Plan().Solved, 6, "without a choice")

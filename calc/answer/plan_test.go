@@ -14,6 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	merged "github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -91,7 +92,7 @@ func TestPlansAgree(t *testing.T) {
 		disk := decidingDisk(t, plan)
 		require.Contains(t, sized.Detail.(*sizing.Result).Headline, plan.SolvedText)
 
-		fits := ask(t, s.With(nil, plan.Solved...), answer.Cluster{Seeds: 2})
+		fits := ask(t, s.With(nil, link.PairsOf(plan.Solved)...), answer.Cluster{Seeds: 2})
 		require.Equal(t, disk.Peak, decidingDisk(t, fits.Plan()).Peak)
 
 		// The description has the failure as a step, which the model of Kafka's LogManager follows.
@@ -161,13 +162,13 @@ func TestLargestSizeLimit(t *testing.T) {
 	assert.Equal(t, answer.Fails, ask(t, reserved.With(nil, pairs("retention.bytes=53.8GB")...), answer.Service{ID: "ibm-event-streams"}).Status)
 
 	compacted := ask(t, load("brokers=1 disk=200GB partitions=6 cleanup.policy=compact,delete"), answer.Size{For: "retention.bytes"}).Plan().Solved
-	cleaned := load("brokers=1 disk=200GB partitions=6 cleanup.policy=compact,delete topic.produce=1MB/s").With(nil, compacted...)
+	cleaned := load("brokers=1 disk=200GB partitions=6 cleanup.policy=compact,delete topic.produce=1MB/s").With(nil, link.PairsOf(compacted)...)
 	assert.Less(t, ask(t, cleaned, answer.Cluster{}).Fullest.Peak, units.Bytes(160e9), "the copies of the log cleaner fit too")
 
 	needed := answer.Load(answer.Input{Topics: []string{"orders", "_schemas", "app-by-key-repartition"}, Settings: pairs("brokers=3 disk=1TB partitions=3")})
 	solved := ask(t, needed, answer.Size{For: "retention.bytes"}).Plan().Solved
 	require.Len(t, solved, 1)
-	assert.Equal(t, "orders:retention.bytes", solved[0].Key)
+	assert.Equal(t, "orders:retention.bytes", solved[0].Target())
 }
 
 func TestBreakdownCanBeCheckedByHand(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file checks that a fix or a figure answers what was requested.
@@ -56,7 +57,7 @@ func TestTheHardwareOfAFixIsForTheRequestedRetention(t *testing.T) {
 	a, _ := solveChange(t, today, added, "retention")
 	disk, _ := solveChange(t, today, added, "disk")
 	brokers, _ := solveChange(t, today, added, "brokers")
-	for _, p := range []core.Pair{disk.Plan().Solved[0], brokers.Plan().Solved[0]} {
+	for _, p := range []core.Pair{link.PairsOf(disk.Plan().Solved)[0], link.PairsOf(brokers.Plan().Solved)[0]} {
 		assert.Contains(t, fmt.Sprint(a.Brief().Fixes), p.Key+"="+p.Value)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -42,7 +43,7 @@ func TestOptionAsAWhatIfHasTheSameForecastAndCommands(t *testing.T) {
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(free.Free), 3)
 	for _, o := range free.Free {
-		tried, err := scanExample(t, answer.Scan{}, o.Settings...)
+		tried, err := scanExample(t, answer.Scan{}, link.PairsOf(o.Settings)...)
 		require.NoError(t, err, o.Title)
 		d := logDir(t, tried, free.Target.Name)
 		assert.Equal(t, free.FullInText(o.Verdict, o.FullIn), free.FullInText(d.Verdict, d.FullIn), o.Title)

@@ -1,7 +1,7 @@
 package answer
 
 import (
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -10,7 +10,7 @@ import (
 func addOtherPlan(d *brief.Draft, s *scenario.Scenario) {
 	for _, key := range []string{"storage", "disk"} {
 		for _, value := range d.Proposed(key) {
-			if sentence := s.OtherPlanFor(core.Pair{Key: key, Value: value}); sentence != "" {
+			if sentence := s.OtherPlanFor(conf.ReadEdit(key, value)); sentence != "" {
 				d.Say(brief.Warning, sentence)
 				return
 			}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 )
 
 func TestLoadsPerTopicEqualThosePerPartition(t *testing.T) {
@@ -40,7 +41,7 @@ func TestMoreBrokersShareTheKeysOfATopic(t *testing.T) {
 func TestASolvedThroughputHasItsPeak(t *testing.T) {
 	s := load("topic.produce=5MB/s topic.peak=20MB/s topic.peak.hours=3 partitions=6 replication.factor=3 brokers=3 disk=9TB")
 	solved := ask(t, s, answer.Size{For: "throughput"})
-	checked := ask(t, s.With(nil, solved.Plan().Solved...), answer.Cluster{})
+	checked := ask(t, s.With(nil, link.PairsOf(solved.Plan().Solved)...), answer.Cluster{})
 	assert.InEpsilon(t, int64(solved.Fullest.Peak), int64(checked.Fullest.Peak), 0.005)
 }
 

@@ -84,7 +84,7 @@ func solvedFigures(a *answer.Answer) (all []int64) {
 	if plan == nil {
 		return all
 	}
-	for _, p := range link.Pairs(plan.Solved).Without("disk") { // it may be that of a volume, and the fullest disk has it too
+	for _, p := range link.PairsOf(plan.Solved).Without("disk") { // it may be that of a volume, and the fullest disk has it too
 		if size, err := units.ParseBytes(p.Value); err == nil {
 			all = append(all, int64(size))
 		} else if time, err := units.ParseMillis(p.Value); err == nil {

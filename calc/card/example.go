@@ -34,7 +34,7 @@ func (b *builder) labelExample(a *core.Answer) {
 func (b *builder) sizePerThroughput() error {
 	settings := b.settings
 	if service, err := provider.ServiceOf(b.options.Get(link.Service)); err == nil {
-		settings = link.Override(settings, b.load().Instance(service).Defaults)
+		settings = link.Override(settings, link.PairsOf(b.load().Instance(service).Defaults))
 	}
 	topic := answer.LoadLink(settings.Without("disk", "brokers"), nil, b.progress)
 	asked, err := b.ask(topic, answer.Partition{})

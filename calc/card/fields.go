@@ -90,7 +90,7 @@ func (b *builder) form() fields.Form {
 	a := b.answer
 	form := fields.Form{Unused: append(a.Brief().Unused, b.unused)}
 	if a.Instance != nil {
-		form.Assumed = a.Instance.Defaults
+		form.Assumed = link.PairsOf(a.Instance.Defaults)
 	}
 	for _, assumed := range a.Assumed {
 		form.Assumed = form.Assumed.With(assumed.Key, assumed.Value)

@@ -3,9 +3,9 @@ package card
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -23,7 +23,7 @@ func (b *builder) showsAllTopics() bool { return b.showsCluster() || b.View == S
 func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pairs) (link.State, error) {
 	b.changes = slices.Clone(changes)
 	options := state.Options.Only(slices.Concat(OptionsOf(b.View), brokerOptions)...)
-	in := answer.Input{Inventory: files.Inventory, Topics: files.Topics, Settings: slices.Clone(files.Settings), Service: options.Get(link.Service), Progress: b.progress}
+	in := answer.Input{Inventory: files.Inventory, Topics: files.Topics, Settings: link.PairsOf(files.Settings), Service: options.Get(link.Service), Progress: b.progress}
 	for _, f := range files.Files {
 		in.Files = append(in.Files, inventory.Source(f))
 	}
@@ -37,8 +37,8 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 	in.Settings = slices.Concat(in.Settings, options.Only(link.SizingKeys...).Without(link.SolveFor, "spread", scenario.TodayOption),
 		options.Only("volumes").With(scenario.TodayKey, options.Get(scenario.TodayOption)))
 	inLink := scenario.Request{Input: *files, Selected: in.Topic, ServiceID: in.Service, KafkaDefaults: b.View == Service}
-	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool {
-		return b.View == Metadata && isOfMetadata(p)
+	inLink.Topics, inLink.Settings = in.Topics, slices.DeleteFunc(link.Pairs(in.Settings).Edits(), func(p conf.Edit) bool {
+		return b.View == Metadata && p.Topic == core.MetadataTopicName
 	})
 	if in.Service != "" {
 		in.Settings = append(in.Settings, options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes")...)
@@ -48,7 +48,7 @@ func (b *builder) addFiles(files *fleet.Input, state link.State, changes link.Pa
 	}
 	linked := scenario.Load(inLink)
 	if len(b.changes) > 0 {
-		linked = linked.With(nil, b.changes)
+		linked = linked.With(nil, b.changes.Edits())
 	}
 	l, _, err := linked.Link() // the question reports the problems
 	b.unlinked = err != nil || l.Lost != nil
@@ -68,8 +68,6 @@ func nameTopic(settings []core.Pair, topic string) {
 		}
 	}
 }
-
-func isOfMetadata(p core.Pair) bool { return strings.HasPrefix(p.Key, core.MetadataTopicName+":") }
 
 // stateOf returns a link with the selected topic as its main one. The options of typed override it.
 func (b *builder) stateOf(l scenario.Link, typed link.State) (state link.State) {

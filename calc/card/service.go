@@ -63,8 +63,8 @@ func (b *builder) service() error {
 	}
 	b.assumed = checked.Assumed
 	for _, p := range s.Defaults {
-		if b.settings.Get(p.Key) == "" && !slices.ContainsFunc(b.assumed, func(a core.Assumption) bool { return a.Key == p.Key }) {
-			b.assumed = append(b.assumed, core.Assumption{Key: p.Key, Value: p.Value})
+		if b.settings.Get(p.Target()) == "" && !slices.ContainsFunc(b.assumed, func(a core.Assumption) bool { return a.Key == p.Target() }) {
+			b.assumed = append(b.assumed, core.Assumption{Key: p.Target(), Value: p.Value})
 		}
 	}
 

@@ -3,6 +3,7 @@ package core
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -57,5 +58,9 @@ func playTo(s *sim.Simulation, until units.Millis) (events []string) {
 }
 
 func newMetadataCheck(topics []TopicInput, own []Pair) (MetadataCheck, error) {
-	return NewMetadataCheckWith(topics, own, func() bool { return true })
+	var edits conf.Edits
+	for _, p := range own {
+		edits = append(edits, conf.Edit{Key: p.Key, Value: p.Value})
+	}
+	return NewMetadataCheckWith(topics, edits, func() bool { return true })
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/secret"
@@ -45,6 +46,12 @@ const (
 // Defaults returns an Input in which nothing is set.
 func Defaults() Input { return Input{} }
 
+// InputOf returns the defaults with some edits; see [Input.Apply].
+func InputOf(edits conf.Edits) (in Input) {
+	in.Apply(edits...)
+	return in
+}
+
 // Set sets a topic setting or one of its broker synonyms. Whatever the order of the calls, the topic setting takes
 // precedence, followed by the synonyms in the order of [Setting.Inherits].
 //
@@ -70,17 +77,17 @@ func (in *Input) Set(key, value string) error {
 	return nil
 }
 
-// Apply sets some pairs in their order. It stores an invalid one too, and [NewScenario] reports it.
-func (in *Input) Apply(pairs ...Pair) {
-	for _, p := range pairs {
-		_ = in.Set(p.Key, p.Value)
+// Apply makes some edits in their order. It stores an invalid one too, such as one that names a topic, and [NewScenario] reports it.
+func (in *Input) Apply(edits ...conf.Edit) {
+	for _, p := range edits {
+		_ = in.Set(p.Target(), p.Value)
 	}
 }
 
 // CopyFrom gives a key the text that was set for it in another input, valid or not. It resets the key if there is none.
 func (in *Input) CopyFrom(other Input, key string) {
 	if text, given := other.Given(key); given {
-		in.Apply(Pair{key, text})
+		_ = in.Set(key, text)
 	} else {
 		in.Reset(key)
 	}

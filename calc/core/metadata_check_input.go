@@ -74,7 +74,7 @@ var notOfCourse = map[string]bool{
 // The error joins one [*FieldError] per problem. With several topics, its key starts with the topic name and a colon.
 //
 // It calls wanted before each topic. If wanted returns false, the result must be discarded.
-func NewMetadataCheckWith(topics []TopicInput, own []Pair, wanted func() bool) (MetadataCheck, error) {
+func NewMetadataCheckWith(topics []TopicInput, own conf.Edits, wanted func() bool) (MetadataCheck, error) {
 	if len(topics) == 0 {
 		return MetadataCheck{}, (&units.FieldError{Problem: "there is no tiered topic to check", Hint: "set remote.storage.enable=true"}).At("remote.storage.enable", "false")
 	}
@@ -217,7 +217,7 @@ func validateTieredName(name string) *units.FieldError {
 
 // metadataConfig returns the configuration of the metadata topic. Its own overrides take precedence, then the settings
 // with which the brokers' plugin creates it, then the broker defaults.
-func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error) {
+func metadataConfig(r *resolver, own conf.Edits) (c MetadataConfig, problems []error) {
 	c = MetadataConfig{Partitions: r.number(metadataPartitions), Replicas: r.number(metadataReplicas), Broker: r.broker(), Version: r.version}
 	// Of the tiered topic's input, only the broker defaults and the version apply to the metadata topic.
 	var in Input
@@ -263,7 +263,7 @@ func metadataConfig(r *resolver, own []Pair) (c MetadataConfig, problems []error
 }
 
 // parseOwnCount parses a count from the metadata topic's description, within the bounds of the equivalent setting key.
-func parseOwnCount(to *int64, key string, p Pair) []error {
+func parseOwnCount(to *int64, key string, p conf.Edit) []error {
 	var in Input
 	if err := in.Set(key, p.Value); err != nil {
 		for _, e := range Problems(err) {
@@ -395,7 +395,7 @@ func (g *TrapGroup) Where() (some []Pair, more int) {
 }
 
 // findTraps returns the settings that make a retention unsafe although it looks safe.
-func (c *MetadataCheck) findTraps(own []Pair) (traps []Trap) {
+func (c *MetadataCheck) findTraps(own conf.Edits) (traps []Trap) {
 	meta := &c.config.Log
 	finite := meta.RetentionMs >= 0 // metadata that never expires outlives any segment
 	if meta.RetentionBytes >= 0 {   // negative means unlimited, here and for every retention below

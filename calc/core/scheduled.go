@@ -4,13 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // ScheduledChange is one entry of the setting steps, as it was typed. It has either Sets, or one of [StepVerbs].
 type ScheduledChange struct {
 	At             units.Millis
-	Sets           []Pair
+	Sets           conf.Edits
 	Verb, Argument string // Argument may be ""
 }
 

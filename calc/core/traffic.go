@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/sim"
@@ -209,7 +210,7 @@ func parseHeader(part string) (h sim.Header, count int64, err *units.FieldError)
 type stepText struct {
 	at   units.Millis
 	do   sim.Action // nil when sets holds settings, or when record is set
-	sets []Pair
+	sets conf.Edits
 	// record is true if the step appends one record, whose timestamp is the clock plus shift.
 	record bool
 	shift  units.Millis
@@ -282,7 +283,7 @@ func parseStep(part string) (stepText, *units.FieldError) {
 			if !ok {
 				return step, bad(part, fmt.Sprintf("contains %s, which is not key=value", textfmt.Shown(f)))
 			}
-			step.sets = append(step.sets, Pair{key, value})
+			step.sets = append(step.sets, conf.Edit{Key: key, Value: value})
 		}
 		return step, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -120,7 +121,7 @@ func TestInheritedValueGivesWayToTheBroker(t *testing.T) {
 	assert.False(t, own)
 	assert.Equal(t, "2097152", in.Get("log.segment.bytes"))
 
-	use := inventory.Use{Parts: inventory.Topics, Overrides: []core.Pair{{Key: "log.segment.bytes", Value: "1GiB"}}}
+	use := inventory.Use{Parts: inventory.Topics, Overrides: conf.Edits{{Key: "log.segment.bytes", Value: "1GiB"}}}
 	warnings, _ := read(t, strings.Replace(listing, "retention.ms=1000", "segment.bytes=2097152", 1)).Review(use)
 	assert.Contains(t, fmt.Sprint(warnings), "topic orders lists segment.bytes=2097152, which overrides your log.segment.bytes")
 	warnings, _ = read(t, listing).Review(use)
@@ -154,9 +155,9 @@ func TestOverridesResolveProblems(t *testing.T) {
 		{inventory.Use{}, 1},
 		{inventory.Use{Topic: &inv.Topics[0]}, 1},
 		{inventory.Use{Topic: &inv.Topics[1]}, 0},
-		{inventory.Use{Overrides: []core.Pair{{Key: "retention.ms"}}}, 0},
-		{inventory.Use{Overrides: []core.Pair{{Key: "a:retention.ms"}}}, 0},
-		{inventory.Use{Overrides: []core.Pair{{Key: "b:retention.ms"}}}, 1},
+		{inventory.Use{Overrides: conf.Edits{{Key: "retention.ms"}}}, 0},
+		{inventory.Use{Overrides: conf.Edits{{Topic: "a", Key: "retention.ms"}}}, 0},
+		{inventory.Use{Overrides: conf.Edits{{Topic: "b", Key: "retention.ms"}}}, 1},
 	} {
 		_, problems := inv.Review(c.use)
 		assert.Len(t, problems, c.want, "%+v", c.use)

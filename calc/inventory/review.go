@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -40,7 +40,7 @@ type Use struct {
 	Topic *Topic
 	// Overrides are the user's settings that take precedence over the files, as "key" or "topic:key" with Kafka's keys.
 	// They resolve the problems of those keys.
-	Overrides []core.Pair
+	Overrides conf.Edits
 }
 
 // Review returns the warnings that the caller must show and the problems that prevent an answer. The warnings name
@@ -81,7 +81,7 @@ func (inv *Inventory) Review(use Use) (warnings []Notice, problems []Problem) {
 // replacesColumn reports whether the user has set everything that an unread column seems to have.
 func (use Use) replacesColumn(n Notice) bool {
 	return n.Kind == kafkaconf.UnusedSetting && !slices.ContainsFunc(strings.Split(n.Key, ","), func(key string) bool {
-		return !slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return strings.HasSuffix(":"+key, ":"+p.Key) })
+		return !slices.ContainsFunc(use.Overrides, func(p conf.Edit) bool { return strings.HasSuffix(":"+key, ":"+p.Target()) })
 	})
 }
 
@@ -89,11 +89,11 @@ func (use Use) replacesColumn(n Notice) bool {
 func (inv *Inventory) tieringDisabled(use Use) []Notice {
 	const key = "remote.log.storage.system.enable"
 	_, set := slices.BinarySearchFunc(inv.Broker, key, compareKey)
-	if !inv.CompleteBroker || set || slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == key }) {
+	if !inv.CompleteBroker || set || use.Overrides.Has(key) {
 		return nil
 	}
-	at, tiered := Place{}, slices.ContainsFunc(use.Overrides, func(p core.Pair) bool {
-		return names.WithoutTopic(p.Key) == "remote.storage.enable" && strings.EqualFold(p.Value, "true")
+	at, tiered := Place{}, slices.ContainsFunc(use.Overrides, func(p conf.Edit) bool {
+		return p.Sets(conf.RemoteStorageEnable) && strings.EqualFold(p.Value, "true")
 	})
 	for _, t := range inv.topicsOf(use) {
 		if s, _ := t.Setting("remote.storage.enable"); !tiered && s.Value == "true" {
@@ -118,8 +118,8 @@ func (inv *Inventory) topicsOf(use Use) []Topic {
 func (inv *Inventory) shadowed(use Use) (all []Notice) {
 	topics := inv.topicsOf(use)
 	for _, override := range use.Overrides {
-		row, synonym, _ := core.SettingOf(override.Key)
-		if synonym == nil || slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == row.Key }) {
+		row, synonym, _ := core.SettingOf(override.Target())
+		if synonym == nil || use.Overrides.Has(row.Key) {
 			continue
 		}
 		lacksIt := func(t Topic) bool {
@@ -133,7 +133,7 @@ func (inv *Inventory) shadowed(use Use) (all []Notice) {
 			if s, ok := topics[i].Setting(row.Key); ok && s.Origin == kafkaconf.OriginUnclear {
 				all = append(all, Notice{Place: s.Place, Effect: kafkaconf.Harmless, Text: fmt.Sprintf(
 					"topic %s lists %s=%s, which overrides your %s; the listed value may be the broker's, so set %s to change it",
-					textfmt.Clip(topics[i].Name, 80), s.Key, s.Value, override.Key, s.Key)})
+					textfmt.Clip(topics[i].Name, 80), s.Key, s.Value, override.Target(), s.Key)})
 				break
 			}
 		}
@@ -143,13 +143,10 @@ func (inv *Inventory) shadowed(use Use) (all []Notice) {
 
 // resolvedBy reports whether an override replaces the problem's value. An unresolved broker value is also replaced by the
 // topic-level key; a value that Kafka rejects is not, because the broker would not start.
-func (p Problem) resolvedBy(override core.Pair) bool {
+func (p Problem) resolvedBy(override conf.Edit) bool {
 	key := override.Key
-	if topic, rest, scoped := names.CutTopic(key); scoped {
-		if topic != p.Topic {
-			return false
-		}
-		key = rest
+	if override.Topic != "" && override.Topic != p.Topic {
+		return false
 	}
 	if key == p.Key {
 		return true
@@ -178,7 +175,7 @@ func (inv *Inventory) unused(use Use) []Notice {
 	for _, s := range inv.Broker {
 		switch {
 		case isIdentityKey(s.Key) || slices.Contains(internalReplication, s.Key) || use.usesBrokerKey(s.Key):
-		case slices.ContainsFunc(use.Overrides, func(p core.Pair) bool { return p.Key == s.Key }): // the user has replaced it
+		case use.Overrides.Has(s.Key): // the user has replaced it
 		case applicable(s.Key):
 			add(BrokerSettings, s.File, s.Key)
 		case s.Level == Static && s.Key != cordonedDirs && inv.isOutputOfTool(s.File): // --all lists every setting that a broker has

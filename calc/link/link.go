@@ -173,10 +173,7 @@ func MarkUnknown(in *core.Input, origins Pairs) {
 }
 
 // Input returns the input with the given settings.
-func Input(settings Pairs) (in core.Input) {
-	in.Apply(settings...)
-	return in
-}
+func Input(settings Pairs) core.Input { return core.InputOf(settings.Edits()) }
 
 // With returns the state with an option changed.
 func (s State) With(option, value string) State {

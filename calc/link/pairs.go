@@ -11,6 +11,22 @@ import (
 // Pairs is an ordered list of keys and values. Its methods never modify the receiver.
 type Pairs []core.Pair
 
+// PairsOf returns some edits as a link or a plan stores them.
+func PairsOf(edits []conf.Edit) (pairs Pairs) {
+	for _, e := range edits {
+		pairs = append(pairs, core.Pair{Key: e.Target(), Value: e.Value})
+	}
+	return pairs
+}
+
+// Edits returns the pairs as settings of a scenario.
+func (p Pairs) Edits() (edits conf.Edits) {
+	for _, pair := range p {
+		edits = append(edits, conf.ReadEdit(pair.Key, pair.Value))
+	}
+	return edits
+}
+
 // Get returns the value of key, or "".
 func (p Pairs) Get(key string) string {
 	if i := p.index(key); i >= 0 {

@@ -102,11 +102,11 @@ func withPeakRate(pairs Pairs) Pairs {
 // yieldsToName reports whether an option is the usual name of the write throughput. A stored link may have one that is left from
 // another service.
 func yieldsToName(pairs Pairs, option core.Pair, service string) bool {
-	if option.Key != "throughput" || slices.ContainsFunc(pairs.Without(option.Key), notation.IsLoad) {
+	if option.Key != "throughput" || slices.ContainsFunc(pairs.Without(option.Key).Edits(), notation.IsLoad) {
 		return false
 	}
 	hasLoad := strings.Contains(pairs.Get(ServiceTopics), "produce") ||
-		slices.ContainsFunc(FurtherTopics(pairs), func(t FurtherTopic) bool { return slices.ContainsFunc(t.Settings, notation.IsLoad) })
+		slices.ContainsFunc(FurtherTopics(pairs), func(t FurtherTopic) bool { return slices.ContainsFunc(t.Settings.Edits(), notation.IsLoad) })
 	return !serviceoption.IsPurchased(service, option.Value, hasLoad)
 }
 

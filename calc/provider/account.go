@@ -341,7 +341,7 @@ func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
 	for _, f := range a.shrink(&sized, highest) {
 		limit, _ := core.ParseAmount(conf.RetentionBytes, f.Value)
 		own := Fix{Key: "retention.bytes"}.of(t).Key
-		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p core.Pair) bool { return p.Key == own })
+		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p conf.Edit) bool { return p.Target() == own })
 		if !changesTopic || int64(limit) >= highest {
 			continue
 		}

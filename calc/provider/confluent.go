@@ -1,7 +1,7 @@
 package provider
 
 import (
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -29,7 +29,7 @@ var confluentCloud = Service{
 		{ID: "dedicated", Name: "Dedicated"},
 		{ID: "freight", Name: "Freight", Upgrades: []string{"enterprise"}},
 	},
-	Defaults: []core.Pair{{Key: "replication.factor", Value: "3"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "max.message.bytes", Value: "2097164"}},
+	Defaults: conf.Edits{{Key: "replication.factor", Value: "3"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "max.message.bytes", Value: "2097164"}},
 	Rules: []Rule{
 		{ID: "replication.factor", Says: "The replication factor is always 3.", Effect: Refused, Error: "PolicyViolationException",
 			Fixed: &Fixed{Key: "replication.factor", Value: "3"}, Source: confluentReplicas,

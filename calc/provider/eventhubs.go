@@ -1,7 +1,7 @@
 package provider
 
 import (
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -24,7 +24,7 @@ var eventHubs = Service{
 		{ID: "premium", Name: "Premium", Upgrades: []string{"dedicated"}},
 		{ID: "dedicated", Name: "Dedicated"},
 	},
-	Defaults: []core.Pair{{Key: "retention.ms", Value: "24h"}},
+	Defaults: conf.Edits{{Key: "retention.ms", Value: "24h"}},
 	Rules: []Rule{
 		{ID: "basic.kafka", Says: "The Basic tier has no Kafka endpoint.", Plans: []string{"basic"}, Effect: Refused,
 			Bound: &Bound{Key: "plan", Least: noLeast, Most: noMost, OneOf: []string{"standard", "premium", "dedicated"}}, Source: hubsFAQ,

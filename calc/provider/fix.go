@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -16,9 +17,9 @@ type Fix struct {
 	// Key and Value are the main change, as arguments of [Request.Set]. Key is NAME:key for one of several topics. It is
 	// empty if the fix only removes settings.
 	Key, Value string
-	Also       []core.Pair // further changes, without which the main change would cause another finding
-	Unset      []string    // settings to remove
-	Loses      bool        // the topic retains less data afterwards
+	Also       conf.Edits // further changes, without which the main change would cause another finding
+	Unset      []string   // settings to remove
+	Loses      bool       // the topic retains less data afterwards
 	// OnlyExpired limits Loses to records that are past their retention, as with a smaller segment.
 	OnlyExpired bool
 }
@@ -45,17 +46,17 @@ func (f Fix) of(t *Topic) Fix {
 }
 
 // changes returns the keys and values that the fix sets.
-func (f Fix) changes() []core.Pair {
+func (f Fix) changes() conf.Edits {
 	if f.Key == "" {
 		return f.Also
 	}
-	return append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)
+	return append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...)
 }
 
 // with combines two fixes. It returns false if both change the same key.
 func (f Fix) with(g Fix) (Fix, bool) {
 	for _, p := range g.changes() {
-		if slices.ContainsFunc(f.changes(), func(q core.Pair) bool { return q.Key == p.Key }) {
+		if slices.ContainsFunc(f.changes(), func(q conf.Edit) bool { return q.Target() == p.Target() }) {
 			return f, false
 		}
 	}
@@ -87,20 +88,20 @@ func (r *Request) Apply(f Fix) error {
 	}
 	// A change sets the placement, a setting of topics, or an option of the instance.
 	for _, p := range f.changes() {
-		if p.Key == "log.dirs" { // it only removes the sizes that the user has typed beside the paths
+		if p.Target() == "log.dirs" { // it only removes the sizes that the user has typed beside the paths
 			continue
 		}
-		if p.Key == reassign.Key { // placement=balanced is neither an option nor a topic setting
+		if p.Target() == reassign.Key { // placement=balanced is neither an option nor a topic setting
 			r.balance(p.Value == reassign.Value)
 			continue
 		}
-		if _, option := OptionOf(p.Key); !option {
-			edit(p.Key, func(t *Topic, key string) error { return t.Set(key, p.Value) })
+		if _, option := OptionOf(p.Target()); !option {
+			edit(p.Target(), func(t *Topic, key string) error { return t.Set(key, p.Value) })
 			continue
 		}
 		// The option may be the plan. Another plan can have other topic defaults, and then every topic must be simulated again.
 		old := r.Plan()
-		errs = append(errs, r.Set(p.Key, p.Value))
+		errs = append(errs, r.Set(p.Target(), p.Value))
 		r.shareAgain(p)
 		otherDefaults := !slices.Equal(old.Defaults, r.Plan().Defaults) || !slices.Equal(old.TopicDefaults, r.Plan().TopicDefaults)
 		for i := range r.Topics {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
@@ -21,8 +22,8 @@ func withFix(text string, f Fix) string {
 		return slices.Contains(f.Unset, key)
 	})
 	for _, p := range f.changes() {
-		if p.Key != reassign.Key { // it is no option of a request
-			words = append(words, p.Key+"="+p.Value)
+		if p.Target() != reassign.Key { // it is no option of a request
+			words = append(words, p.Target()+"="+p.Value)
 		}
 	}
 	return strings.Join(words, " ")
@@ -40,7 +41,7 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 			context := fmt.Sprintf("%s %s: %q for %q", s.ID, text, f.Text, v.Sentence)
 			fixed, err := Parse(s, withFix(text, f))
 			require.NoError(t, err, context)
-			if slices.Contains(f.changes(), core.Pair{Key: reassign.Key, Value: reassign.Value}) {
+			if slices.Contains(f.changes(), conf.ReadEdit(reassign.Key, reassign.Value)) {
 				fixed.balance(true)
 			}
 			require.NoError(t, core.ValidateTopic(fixed.Input(0)), context)
@@ -57,7 +58,7 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 				}
 			}
 			for _, p := range f.changes() {
-				require.NotEqual(t, "cleanup.policy", p.Key, context)
+				require.NotEqual(t, "cleanup.policy", p.Target(), context)
 			}
 			_, deletes := fixed.policy(&fixed.Topics[0])
 			for _, key := range []string{"retention.ms", "retention.bytes"} {

@@ -1,7 +1,7 @@
 package provider
 
 import (
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -35,16 +35,16 @@ var ibmEventStreams = Service{
 	ID:   "ibm-event-streams",
 	Name: "IBM Event Streams",
 	Plans: []Plan{
-		{ID: "enterprise", Name: "Enterprise", Options: []core.Pair{{Key: "throughput", Value: "150"}}},
+		{ID: "enterprise", Name: "Enterprise", Options: conf.Edits{{Key: "throughput", Value: "150"}}},
 		{ID: "standard", Name: "Standard", Upgrades: []string{"enterprise"}},
-		{ID: "lite", Name: "Lite", Defaults: []core.Pair{{Key: "retention.bytes", Value: "100MB"}}, Upgrades: []string{"standard", "enterprise"}},
+		{ID: "lite", Name: "Lite", Defaults: conf.Edits{{Key: "retention.bytes", Value: "100MB"}}, Upgrades: []string{"standard", "enterprise"}},
 		{ID: "gen2", Name: "Enterprise Gen2"},
 	},
-	Defaults: []core.Pair{
+	Defaults: conf.Edits{
 		{Key: "retention.bytes", Value: "1GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "segment.index.bytes", Value: "10MiB"},
 		{Key: "retention.ms", Value: "24h"}, {Key: "segment.ms", Value: "7d"}, {Key: "replication.factor", Value: "3"},
 	},
-	Aliases: []core.Pair{
+	Aliases: conf.Edits{
 		{Key: "log.segment.size", Value: "segment.bytes"}, {Key: "segment.size", Value: "segment.bytes"},
 		{Key: "segment.index.size", Value: "segment.index.bytes"}, {Key: "log.segment.index.size", Value: "segment.index.bytes"},
 	},
@@ -104,33 +104,33 @@ var ibmEventStreams = Service{
 		{ID: "throughput.shrink", Says: "Throughput cannot be reduced.", Plans: []string{"enterprise"}, Effect: Refused,
 			Fixed: &Fixed{Key: "throughput", May: OnlyUp}, Source: ibmScaling,
 			Pass: "was:throughput=150 throughput=300 storage=4TB partitions=1", Break: "was:throughput=300 throughput=150 storage=4TB partitions=1"},
-		{ID: "traffic.150", Says: "With 150 MB/s of throughput, the maximum ingress is 75 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "150"}, Effect: Slowed,
+		{ID: "traffic.150", Says: "With 150 MB/s of throughput, the maximum ingress is 75 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "150"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.total", Least: noLeast, Most: 75 * mb}, Source: ibmQuotas,
 			Pass: "throughput=150 produce=1MB/s retention.ms=1h partitions=67", Break: "throughput=150 produce=1MB/s retention.ms=1h partitions=82"},
-		{ID: "traffic.300", Says: "With 300 MB/s of throughput, the maximum ingress is 150 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "300"}, Effect: Slowed,
+		{ID: "traffic.300", Says: "With 300 MB/s of throughput, the maximum ingress is 150 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "300"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.total", Least: noLeast, Most: 150 * mb}, Source: ibmQuotas,
 			Pass: "throughput=300 produce=1MB/s retention.ms=1h partitions=135", Break: "throughput=300 produce=1MB/s retention.ms=1h partitions=165"},
-		{ID: "traffic.450", Says: "With 450 MB/s of throughput, the maximum ingress is 225 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "450"}, Effect: Slowed,
+		{ID: "traffic.450", Says: "With 450 MB/s of throughput, the maximum ingress is 225 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "450"}, Effect: Slowed,
 			Bound: &Bound{Key: "traffic.total", Least: noLeast, Most: 225 * mb}, Source: ibmQuotas,
 			Pass: "throughput=450 produce=1MB/s retention.ms=1h partitions=202", Break: "throughput=450 produce=1MB/s retention.ms=1h partitions=247"},
-		{ID: "traffic.150.advised", Says: "With 150 MB/s of throughput, the recommended maximum for sustained ingress is 50 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "150"}, Effect: Advised,
+		{ID: "traffic.150.advised", Says: "With 150 MB/s of throughput, the recommended maximum for sustained ingress is 50 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "150"}, Effect: Advised,
 			Bound: &Bound{Key: "traffic.total.mean", Least: noLeast, Most: 50 * mb}, Source: ibmQuotas,
 			Pass: "throughput=150 produce=1MB/s retention.ms=1h partitions=45", Break: "throughput=150 produce=1MB/s retention.ms=1h partitions=55"},
-		{ID: "traffic.300.advised", Says: "With 300 MB/s of throughput, the recommended maximum for sustained ingress is 100 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "300"}, Effect: Advised,
+		{ID: "traffic.300.advised", Says: "With 300 MB/s of throughput, the recommended maximum for sustained ingress is 100 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "300"}, Effect: Advised,
 			Bound: &Bound{Key: "traffic.total.mean", Least: noLeast, Most: 100 * mb}, Source: ibmQuotas,
 			Pass: "throughput=300 produce=1MB/s retention.ms=1h partitions=90", Break: "throughput=300 produce=1MB/s retention.ms=1h partitions=110"},
-		{ID: "traffic.450.advised", Says: "With 450 MB/s of throughput, the recommended maximum for sustained ingress is 150 MB/s.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "450"}, Effect: Advised,
+		{ID: "traffic.450.advised", Says: "With 450 MB/s of throughput, the recommended maximum for sustained ingress is 150 MB/s.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "450"}, Effect: Advised,
 			Bound: &Bound{Key: "traffic.total.mean", Least: noLeast, Most: 150 * mb}, Source: ibmQuotas,
 			Pass: "throughput=450 produce=1MB/s retention.ms=1h partitions=135", Break: "throughput=450 produce=1MB/s retention.ms=1h partitions=165"},
-		{ID: "partitions.150", Says: "With 150 MB/s of throughput, the maximum is 3,000 partitions.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "150"}, Effect: Advised,
+		{ID: "partitions.150", Says: "With 150 MB/s of throughput, the maximum is 3,000 partitions.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "150"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.total", Least: noLeast, Most: 3000}, Source: ibmQuotasUnclear,
 			Doubt: "a footnote on the same page allows 3,000 partitions per 2 TB of storage instead, up to 18,000 at 12 TB",
 			Pass:  "throughput=150 partitions=3000", Break: "throughput=150 partitions=3001"},
-		{ID: "partitions.300", Says: "With 300 MB/s of throughput, the maximum is 6,000 partitions.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "300"}, Effect: Advised,
+		{ID: "partitions.300", Says: "With 300 MB/s of throughput, the maximum is 6,000 partitions.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "300"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.total", Least: noLeast, Most: 6000}, Source: ibmQuotasUnclear,
 			Doubt: "a footnote on the same page allows 3,000 partitions per 2 TB of storage instead, up to 18,000 at 12 TB",
 			Pass:  "throughput=300 partitions=6000", Break: "throughput=300 partitions=6001"},
-		{ID: "partitions.450", Says: "With 450 MB/s of throughput, the maximum is 9,000 partitions.", Plans: []string{"enterprise"}, If: core.Pair{Key: "throughput", Value: "450"}, Effect: Advised,
+		{ID: "partitions.450", Says: "With 450 MB/s of throughput, the maximum is 9,000 partitions.", Plans: []string{"enterprise"}, If: conf.Edit{Key: "throughput", Value: "450"}, Effect: Advised,
 			Bound: &Bound{Key: "partitions.total", Least: noLeast, Most: 9000}, Source: ibmQuotasUnclear,
 			Doubt: "a footnote on the same page allows 3,000 partitions per 2 TB of storage instead, up to 18,000 at 12 TB",
 			Pass:  "throughput=450 partitions=9000", Break: "throughput=450 partitions=9001"},

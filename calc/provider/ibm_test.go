@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -90,8 +90,8 @@ func TestIBMCompact(t *testing.T) {
 	assert.Equal(t, []string{"retention.bytes"}, a.Topics[0].Ignored)
 	for _, policy := range []string{"compact,delete", "delete,compact", "delete, compact"} {
 		r := Request{Service: &ibmEventStreams}
-		for _, p := range []core.Pair{{Key: "cleanup.policy", Value: policy}, {Key: "retention.bytes", Value: "50GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "partitions", Value: "3"}} {
-			require.NoError(t, r.Set(p.Key, p.Value))
+		for _, p := range []conf.Edit{conf.CleanupPolicy.ToText(policy), {Key: "retention.bytes", Value: "50GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "partitions", Value: "3"}} {
+			require.NoError(t, r.Set(p.Target(), p.Value))
 		}
 		a, _ := NewAccount(r)
 		assert.Equal(t, units.Bytes(169_026_256_896), a.Reserved, policy)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 )
 
 // Markdown returns the manual page that lists all services with their rules and sources.
@@ -151,7 +151,7 @@ func (r *Rule) broken() string {
 }
 
 // list formats pairs as `key=value`, separated by commas.
-func list(pairs []core.Pair) string {
+func list(pairs conf.Edits) string {
 	var all []string
 	for _, p := range pairs {
 		all = append(all, "`"+p.Key+"="+p.Value+"`")

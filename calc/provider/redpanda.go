@@ -18,9 +18,9 @@ var (
 var redpanda = Service{
 	ID:            "redpanda",
 	Name:          "Redpanda",
-	Defaults:      []core.Pair{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
+	Defaults:      conf.Edits{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
 	TopicDefaults: []TopicDefault{{Tiered, "local.retention.ms", "1d"}, {Compacting, "segment.bytes", "256MiB"}},
-	Aliases: []core.Pair{
+	Aliases: conf.Edits{
 		{Key: "redpanda.remote.write", Value: "remote.storage.enable"},
 		{Key: "retention.local.target.ms", Value: "local.retention.ms"}, {Key: "retention.local.target.bytes", Value: "local.retention.bytes"},
 	},

@@ -121,14 +121,14 @@ func TestKeysExist(t *testing.T) {
 			assert.True(t, option || fact || setting, "%s/%s: %s", s.ID, s.Rules[i].ID, key)
 		}
 		for _, a := range s.Aliases {
-			_, _, known := core.SettingOf(a.Key)
-			assert.False(t, known, "%s is Kafka's own name", a.Key)
+			_, _, known := core.SettingOf(a.Target())
+			assert.False(t, known, "%s is Kafka's own name", a.Target())
 			_, _, known = core.SettingOf(a.Value)
 			assert.True(t, known, a.Value)
 		}
 		for _, d := range s.Defaults {
 			r := Request{Service: s}
-			assert.NoError(t, r.Set(d.Key, d.Value))
+			assert.NoError(t, r.Set(d.Target(), d.Value))
 		}
 	}
 	for _, o := range Options() {

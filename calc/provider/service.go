@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -14,9 +14,9 @@ import (
 type Service struct {
 	ID       string
 	Name     string
-	Plans    []Plan      // empty if the service has a single plan
-	Defaults []core.Pair // topic defaults that differ from Kafka's
-	Aliases  []core.Pair // names that the service uses for Kafka's keys: name, key
+	Plans    []Plan     // empty if the service has a single plan
+	Defaults conf.Edits // topic defaults that differ from Kafka's
+	Aliases  conf.Edits // names that the service uses for Kafka's keys: name, key
 	Rules    []Rule
 	// TopicDefaults apply to some topics only, and override Defaults.
 	TopicDefaults []TopicDefault
@@ -38,8 +38,8 @@ type Service struct {
 // Plan is a pricing plan or tier of a service.
 type Plan struct {
 	ID, Name string
-	Options  []core.Pair // default instance options
-	Defaults []core.Pair // these override [Service.Defaults]
+	Options  conf.Edits // default instance options
+	Defaults conf.Edits // these override [Service.Defaults]
 	// TopicDefaults apply to some topics only, and override Defaults.
 	TopicDefaults []TopicDefault
 	// Upgrades are the IDs of larger plans that a fix may propose, smallest first.

@@ -63,7 +63,7 @@ func ByBroker(in *core.Input, key string) bool {
 }
 
 // Defaults returns the topic defaults that differ from Kafka's: the plan's, followed by the service's.
-func (r *Request) Defaults() []core.Pair {
+func (r *Request) Defaults() conf.Edits {
 	if p := r.Plan(); len(p.Defaults) > 0 {
 		return append(slices.Clone(p.Defaults), r.service().Defaults...)
 	}
@@ -96,7 +96,7 @@ func (r *Request) defaultFor(t *Topic, key string) (text string, ok bool) {
 			}
 		}
 	}
-	for _, list := range [...][]core.Pair{plan.Defaults, s.Defaults} {
+	for _, list := range [...]conf.Edits{plan.Defaults, s.Defaults} {
 		for _, d := range list {
 			if d.Key != key {
 				continue

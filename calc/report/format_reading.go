@@ -21,7 +21,7 @@ func Reading(s *core.Setting, text string) string {
 		}
 	}
 	hasCodes := s.Min < 0 && (s.Kind == core.KindSize || s.Kind == core.KindLength || s.Kind == core.KindDuration)
-	switch value := (core.Pair{Key: s.Key, Value: text}).Parsed(); {
+	switch value := core.Parsed(s.Key, text); {
 	case s.Kind == core.KindLength && (trimmed == "null" || trimmed == "none"):
 		return ""
 	case hasCodes && trimmed == "-1", value == units.Bytes(math.MaxInt64), value == units.Never: // Kafka has both for "no limit"

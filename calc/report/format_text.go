@@ -143,7 +143,7 @@ func inBothUnits(key, text string, sizes format.Sizes) (exact, rounded string) {
 		}
 		return units.Millis(n * synonym.Unit).Exact(), ""
 	}
-	switch n := (core.Pair{Key: key, Value: text}).Parsed().(type) {
+	switch n := core.Parsed(key, text).(type) {
 	case units.Bytes:
 		if row.Kind == core.KindSize {
 			if n < 1000 {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/link"
 )
 
 const checkHelp = `usage: partsize check [FILE …] [key=value …] [FLAGS]
@@ -110,5 +111,5 @@ func (t *terminal) checkChange(in answer.Input, q answer.Service, format string)
 	if err != nil {
 		return err
 	}
-	return t.writeReport(a, answer.Report{NoLink: "a link cannot hold the files of --before", Inputs: inputsOf(in)}, a.Status == answer.Fails)
+	return t.writeReport(a, answer.Report{NoLink: "a link cannot hold the files of --before", Inputs: link.Pairs(inputsOf(in)).Edits()}, a.Status == answer.Fails)
 }

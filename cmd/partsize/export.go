@@ -16,6 +16,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
@@ -236,7 +237,7 @@ func (e *changeExport) write(format export.Format) (answer.Exported, error) {
 		e.unchanged = e.unchanged && o.Text == "" && len(o.Warnings) == 0
 		return o
 	}
-	change := answer.Change{Before: before, After: after, Restated: restated, FromDefaults: e.fromDefaults, Write: write}
+	change := answer.Change{Before: before, After: after, Restated: link.Pairs(restated).Edits(), FromDefaults: e.fromDefaults, Write: write}
 	return change.Export(context.Background(), format)
 }
 

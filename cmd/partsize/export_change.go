@@ -77,7 +77,7 @@ func (e *configExport) edit(d *declaration.Declaration) export.Output {
 	for _, row := range core.Settings() {
 		if value, declared := d.Values[row.Key]; declared && (e.fromDefaults || e.Overrides(row.Key)) {
 			_ = before.Set(row.Key, value) // an invalid value counts as changed
-		} else if !row.Own && slices.ContainsFunc(e.Typed, func(p core.Pair) bool { return p.Key == row.Key }) {
+		} else if !row.Own && e.Typed.Has(row.Key) {
 			before.Reset(row.Key)
 		}
 		// A declared value that the running topic does not have yet is applied together with the edit.

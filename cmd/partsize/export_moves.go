@@ -10,6 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/cmd/partsize/internal/declaration"
 )
 
@@ -75,7 +76,8 @@ func (t *terminal) exportMoves(source *inputFlags, baseArgs, changes []string, l
 	}
 	in := t.input(source, baseArgs)
 	var change answer.Change
-	change.Restated, _ = splitArguments(changes)
+	restated, _ := splitArguments(changes)
+	change.Restated = link.Pairs(restated).Edits()
 	if len(changes) > 0 {
 		with := t.change(source, &in, changes)
 		change.Before, change.After = changedTopic(&in, with)

@@ -220,7 +220,7 @@ func (t *terminal) addCardFiles(source *card.Source, flags *inputFlags, files []
 		}
 	}
 	s := answer.Load(in)
-	source.Files = &fleet.Input{Inventory: s.Inventory(), Settings: in.Settings}
+	source.Files = &fleet.Input{Inventory: s.Inventory(), Settings: link.Pairs(in.Settings).Edits()}
 	for _, f := range in.Files {
 		source.Files.Files = append(source.Files.Files, fleet.File(f))
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // This file adds to a report what only the command line knows: its link, its inputs, and the commands of its change.
@@ -21,7 +22,7 @@ func (q *inquiry) reportOf(a *answer.Answer) (r answer.Report, err error) {
 	}
 	answered := func(_, _ *answer.Scenario) (*answer.Answer, error) { return a, nil }
 	if fragment, err := (card.Command{Input: q.input, Change: q.change, Ask: answered}).Link(); err != nil {
-		r.NoLink, r.Inputs = err.Error(), inputsOf(q.input)
+		r.NoLink, r.Inputs = err.Error(), link.Pairs(inputsOf(q.input)).Edits()
 	} else {
 		r.Link = site + "#" + fragment
 	}
@@ -36,7 +37,7 @@ func (q *inquiry) commandsOf(a *answer.Answer) answer.Exported {
 	change := *cmp.Or(q.change, &answer.Input{})
 	isSaved := q.change == nil && answer.Load(q.input).Question() != nil // its export solves it
 	if plan := a.Plan(); plan != nil && !isSaved {
-		change.Settings = slices.Concat(change.Settings, plan.Solved)
+		change.Settings = slices.Concat(change.Settings, link.PairsOf(plan.Solved))
 	}
 	return answer.CommandsOf(newChangeExport(q.input, &change, false).write(export.KafkaConfigs))
 }

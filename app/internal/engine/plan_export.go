@@ -55,7 +55,7 @@ func (j *job) exportPlan() view.Export {
 		topics, err = answer.ExportTopics(ctx, scenario, p.answer, export.Format(j.Item))
 	}
 	v := j.shownExport(topics, err)
-	v.Needs = j.fieldsOf(topics.Needs)
+	v.Needs = j.fieldsOf(link.PairsOf(topics.Needs))
 	v.NeedsMoves = topics.Moves != nil
 	v.Tool = onlyTool(v.Text)
 	return v

@@ -117,7 +117,7 @@ func (j *job) addMorePartitions(v *view.Plan, p *planned, how placing) {
 	if offer == nil {
 		return
 	}
-	fields, outcome := j.fieldsOf(offer.Settings), j.outcome(offer.Value)
+	fields, outcome := j.fieldsOf(link.PairsOf(offer.Settings)), j.outcome(offer.Value)
 	if v.Placements != nil || !how.isBalanced { // the offer is for Kafka's placement
 		fields = append(fields, view.Pair{Key: view.PlacementKey})
 		outcome = slices.Concat(outcome, view.Plain(" Create the topics as usual."))

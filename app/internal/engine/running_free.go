@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -110,9 +111,9 @@ func recoveryAction(s answer.ScanStep) view.RunningStep {
 // runningChange gives the page only the steps of a move. One button would copy its list of commands, of which some must wait.
 func runningChange(c answer.ScanChange) view.RunningChange {
 	if c.Move.Steps == nil {
-		return view.RunningChange{Settings: c.Settings, Note: c.Note, Loss: c.Loss, Commands: c.Commands, Undo: c.Undo, Check: c.Check}
+		return view.RunningChange{Settings: link.PairsOf(c.Settings), Note: c.Note, Loss: c.Loss, Commands: c.Commands, Undo: c.Undo, Check: c.Check}
 	}
-	v := view.RunningChange{Settings: c.Settings, Note: c.Move.Note, Loss: c.Loss}
+	v := view.RunningChange{Settings: link.PairsOf(c.Settings), Note: c.Move.Note, Loss: c.Loss}
 	for _, step := range c.Move.Steps {
 		v.Move.Steps = append(v.Move.Steps, view.BalancingStep(step))
 	}

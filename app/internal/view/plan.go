@@ -84,7 +84,7 @@ func ServiceOf(options Pairs) Service {
 		s.Plans = append(s.Plans, Choice{plan.ID, plan.Name})
 	}
 	for _, o := range instance.Relevant() {
-		words, usual := o.Words, cmp.Or(Pairs(instance.Plan().Options).Get(o.Key), o.Default)
+		words, usual := o.Words, cmp.Or(instance.Plan().Options.Get(o.Key), o.Default)
 		if sold := soldWith(instance, o.Key); sold != nil {
 			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !slices.Contains(sold, word) && word != options.Get(o.Key) })
 			if !slices.Contains(sold, usual) {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -218,7 +219,7 @@ func (c unsizedChange) ownPart(phase Phase) (_ sim.LogConfig, followsOther bool)
 func (c unsizedChange) changesRecords() bool {
 	old, now := c.today.settingsOf(c.was), c.d.settingsOf(c.t)
 	was, other := c.otherData()
-	return slices.ContainsFunc(slices.Concat(old, now), func(p core.Pair) bool {
+	return slices.ContainsFunc(slices.Concat(old, now), func(p conf.Edit) bool {
 		from, to := valueOf(old, p.Key), valueOf(now, p.Key)
 		if from == to || p.Key == usage.LoadKey { // that only ends a throughput
 			return false

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -23,19 +24,19 @@ type ReachedTopic struct {
 
 // SparedByCut returns the values that some topics keep, by name, in spite of a limit for all topics. It returns nil if that limit lowers
 // nothing, because it is then meant to stay. defaults are today's settings of a topic without its own.
-func SparedByCut(limit core.Pair, defaults core.Input, topics []ReachedTopic) map[string]string {
+func SparedByCut(limit conf.Edit, defaults core.Input, topics []ReachedTopic) map[string]string {
 	short := effect.Normalized(limit).Value
-	standard, _ := defaults.KafkaValue(limit.Key)
-	isCut, kept := effect.CompareKept(limit.Key, standard, short) > 0, map[string]string{}
+	standard, _ := defaults.KafkaValue(limit.Target())
+	isCut, kept := effect.CompareKept(limit.Target(), standard, short) > 0, map[string]string{}
 	for _, t := range topics {
 		if t.Today == nil {
-			kept[t.Name] = limitText(limit.Key, standard)
+			kept[t.Name] = limitText(limit.Target(), standard)
 			continue
 		}
-		old, _ := t.Today.KafkaValue(limit.Key)
-		order := effect.CompareKept(limit.Key, old, short)
+		old, _ := t.Today.KafkaValue(limit.Target())
+		order := effect.CompareKept(limit.Target(), old, short)
 		if isCut = isCut || order > 0; order < 0 {
-			kept[t.Name] = limitText(limit.Key, old)
+			kept[t.Name] = limitText(limit.Target(), old)
 		}
 	}
 	if !isCut {
@@ -46,7 +47,7 @@ func SparedByCut(limit core.Pair, defaults core.Input, topics []ReachedTopic) ma
 
 // limitText returns a limit in Kafka's units as a user would type it.
 func limitText(key, value string) string {
-	switch limit := (core.Pair{Key: key, Value: value}).Parsed().(type) {
+	switch limit := core.Parsed(key, value).(type) {
 	case units.Millis:
 		if limit > 0 {
 			return limit.Text()

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -26,7 +26,7 @@ func TestTheProbesOfALaterLoadShareOneOpening(t *testing.T) {
 	for factor := int64(2); factor <= 4; factor++ {
 		d := atRate(70 * factor)
 		load := usage.TimedLoad{From: 40 * units.Day, To: units.Millis(40+factor) * units.Day, Num: 1, Den: factor}
-		d.Topics[0].Settings = append(d.Topics[0].Settings, core.Pair{Key: usage.LoadKey, Value: load.Text()})
+		d.Topics[0].Settings = append(d.Topics[0].Settings, conf.Edit{Key: usage.LoadKey, Value: load.Text()})
 		baseline.HandOver(d)
 		_, sizes, err := SimulateSizes(d, nil)
 		require.NoError(t, err)

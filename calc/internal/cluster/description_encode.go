@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
@@ -97,7 +97,7 @@ func pointerIf[T any](set bool, v T) *T {
 	return nil
 }
 
-func settingsJSON(pairs []core.Pair) map[string]string {
+func settingsJSON(pairs conf.Edits) map[string]string {
 	settings := map[string]string{}
 	for _, p := range pairs {
 		settings[p.Key] = p.Value

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -17,11 +17,11 @@ import (
 
 func TestRememberedInputsAreThoseOfTheTopic(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	pairs := []core.Pair{
+	pairs := conf.Edits{
 		{Key: "retention.ms", Value: "1d"}, {Key: "retention.ms", Value: "2d"}, {Key: "segment.ms", Value: "1d"},
 		{Key: "retention.ms", Value: "1d\nsegment.ms=1d"},
 	}
-	some := func() (settings []core.Pair) {
+	some := func() (settings conf.Edits) {
 		for range random.IntN(2) {
 			settings = append(settings, pairs[random.IntN(len(pairs))])
 		}

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -52,7 +52,7 @@ type brokerOverrides struct {
 	dirs         []string
 	sizes        []units.Bytes // of dirs; see [CutDirSizes]
 	counted      bool          // dirs were specified as a number
-	removal      *core.Pair    // the setting [RemoveBrokerKey]
+	removal      *conf.Edit    // the setting [RemoveBrokerKey]
 }
 
 // parsePlacement reports whether the value of placement is balanced.
@@ -64,23 +64,23 @@ func parsePlacement(text string) (balanced bool, err error) {
 	return word == "balanced", err
 }
 
-func (l *loader) parseBrokerOverrides(settings []core.Pair) (o brokerOverrides) {
-	count := func(p core.Pair) int {
+func (l *loader) parseBrokerOverrides(settings conf.Edits) (o brokerOverrides) {
+	count := func(p conf.Edit) int {
 		n, err := parseCount(p.Value)
 		if err != nil || n < 1 || n > MaxDirs || new(core.Input).Set("partitions", p.Value) != nil {
-			l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
+			l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
 			return 0
 		}
 		return n
 	}
 	for _, p := range settings {
-		switch p.Key {
+		switch p.Target() {
 		case "brokers":
 			o.count = count(p)
 		case "racks":
 			o.racks = count(p)
 		case "disk":
-			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
+			if err := new(core.Input).Set(p.Target(), p.Value); err != nil {
 				l.reject("", err)
 			}
 			o.disk, _ = units.ParseBytes(p.Value) // 0 for "unlimited"
@@ -92,7 +92,7 @@ func (l *loader) parseBrokerOverrides(settings []core.Pair) (o brokerOverrides) 
 				l.warnOfUnreadSizes(o.dirs)
 				o.counted = false
 			case n < 1 || n > MaxCountedDirs:
-				l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
+				l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "is not a valid count",
 					Hint: fmt.Sprintf("use a whole number from 1 to %d, or paths that are separated by commas", MaxCountedDirs)})
 			default:
 				o.dirs = CountedDirs(n)
@@ -106,7 +106,7 @@ func (l *loader) parseBrokerOverrides(settings []core.Pair) (o brokerOverrides) 
 			var err error
 			l.Description.hasPlacement = true
 			if l.Description.balanced, err = parsePlacement(p.Value); err != nil {
-				l.reject("", core.Problems(err)[0].At(p.Key, p.Value))
+				l.reject("", core.Problems(err)[0].At(p.Target(), p.Value))
 			}
 		}
 	}
@@ -139,10 +139,10 @@ func CountedDir(i int) string {
 	return "/data/" + strconv.Itoa(i+1)
 }
 
-func (l *loader) parseLogDirs(p core.Pair, at Place) []string {
+func (l *loader) parseLogDirs(p conf.Edit, at Place) []string {
 	dirs, err := placement.ParseLogDirs(cmp.Or(l.Description.Version, units.V4_3), &p.Value, nil, "")
 	if err != nil {
-		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Key, err), Setting: p.Key})
+		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Target(), err), Setting: p.Target()})
 	}
 	return dirs.Paths
 }
@@ -151,14 +151,14 @@ func (l *loader) parseLogDirs(p core.Pair, at Place) []string {
 func (l *loader) configuredDirs() []string {
 	for _, key := range [...]string{"log.dirs", "log.dir"} {
 		if s := l.brokerSetting(key); s.Key != "" {
-			return l.parseLogDirs(core.Pair{Key: key, Value: s.Value}, placeIn(s.Place))
+			return l.parseLogDirs(conf.Edit{Key: key, Value: s.Value}, placeIn(s.Place))
 		}
 	}
 	return nil
 }
 
 // defineBrokers completes the brokers from the files and applies the user's overrides.
-func (l *loader) defineBrokers(settings []core.Pair) {
+func (l *loader) defineBrokers(settings conf.Edits) {
 	d := l.Description
 	if d.partial {
 		return
@@ -267,7 +267,7 @@ func (l *loader) addRacks(racks int, described bool) {
 		racks, assumed = l.zones(len(d.Brokers))
 		d.assumed = append(d.assumed, assumed)
 	}
-	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "racks" }); i >= 0 && !names.HasKey(l.Use.Overrides, "racks") {
+	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "racks" }); i >= 0 && !l.Use.Overrides.Has("racks") {
 		d.assume("racks", strconv.Itoa(max(racks, 1)), d.unknown[i].Why)
 	}
 	if racks > 0 {
@@ -472,7 +472,7 @@ func VolumeDirs(volumes int) []placement.DirSpec {
 // assumeDisk lists a disk size that is the default of a chart.
 func (l *loader) assumeDisk() {
 	d := l.Description
-	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "disk" }); i >= 0 && !names.HasKey(l.Use.Overrides, "disk") {
+	if i := slices.IndexFunc(d.unknown, func(u inventory.Unknown) bool { return u.Key == "disk" }); i >= 0 && !l.Use.Overrides.Has("disk") {
 		d.assume("disk", BrokersOf(d).SmallestDir().ShortText(), d.unknown[i].Why)
 	}
 }

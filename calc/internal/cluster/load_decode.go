@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
@@ -256,7 +257,7 @@ func (d *decoder) flag() bool {
 }
 
 // settings reads an object of Kafka's own keys, which lies under such a key of its own object.
-func (d *decoder) settings(under string) (pairs []core.Pair) {
+func (d *decoder) settings(under string) (pairs conf.Edits) {
 	d.Object(func(key string) bool {
 		d.noteLine(under + key)
 		before := len(d.Noted)
@@ -264,7 +265,7 @@ func (d *decoder) settings(under string) (pairs []core.Pair) {
 			return true // stored descriptions use 0 for an unknown number of keys
 		} else if before == len(d.Noted) {
 			d.checkSetting(key, value)
-			pairs = append(pairs, core.Pair{Key: key, Value: value})
+			pairs = append(pairs, conf.Edit{Key: key, Value: value})
 		}
 		return true
 	})

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/strictjson"
 	"github.com/partsize/partsize/calc/placement"
@@ -25,7 +25,7 @@ type stepFields struct {
 	ids                    []int32
 	broker, number         int64
 	sizes                  []dirSize
-	settings               []core.Pair
+	settings               conf.Edits
 	factor                 Traffic
 	stay, racked           bool
 	dirs                   []string

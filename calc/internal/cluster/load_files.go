@@ -7,8 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/inventory"
 )
 
@@ -69,9 +68,9 @@ func (f *Filed) merged(in Input, o Options) *Merged {
 	return f.result.clone()
 }
 
-func (f *Filed) holdsFor(settings []core.Pair) bool {
+func (f *Filed) holdsFor(settings conf.Edits) bool {
 	for key, isTyped := range f.asked {
-		if names.HasKey(settings, key) != isTyped {
+		if settings.Has(key) != isTyped {
 			return false
 		}
 	}
@@ -101,7 +100,7 @@ func (l *loader) isTyped(keys ...string) (isTyped bool) {
 	if l.typedKeys == nil { // a plan has several settings for each topic
 		l.typedKeys = make(map[string]bool, len(l.Use.Overrides))
 		for _, p := range l.Use.Overrides {
-			l.typedKeys[p.Key] = true
+			l.typedKeys[p.Target()] = true
 		}
 	}
 	for _, key := range keys {

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/units"
 )
 
 // internalConfig is how Kafka creates one of its own topics. It overrides the broker's defaults.
@@ -32,14 +34,14 @@ func (l *loader) addInternalConfigs() {
 		if !internal || t.declared || t.Place.Path != "" {
 			continue
 		}
-		t.declared, t.Settings = true, append(t.Settings, core.Pair{Key: "cleanup.policy", Value: config.policy})
+		t.declared, t.Settings = true, append(t.Settings, conf.CleanupPolicy.ToText(config.policy))
 		if t.Name == core.MetadataTopicName {
-			t.Settings = append(t.Settings, core.Pair{Key: "retention.ms", Value: cmp.Or(l.brokerSetting("rlmm.config.remote.log.metadata.topic.retention.ms").Value, "-1")})
+			t.Settings = append(t.Settings, conf.RetentionMs.ToText(cmp.Or(l.brokerSetting("rlmm.config.remote.log.metadata.topic.retention.ms").Value, "-1")))
 		} else if config.policy == "delete" {
-			t.Settings = append(t.Settings, core.Pair{Key: "retention.ms", Value: "-1"})
+			t.Settings = append(t.Settings, conf.RetentionMs.To(units.Unlimited))
 		}
 		if config.segmentKey != "" {
-			t.Settings = append(t.Settings, core.Pair{Key: "segment.bytes", Value: cmp.Or(l.brokerSetting(config.segmentKey).Value, "100MiB")})
+			t.Settings = append(t.Settings, conf.SegmentBytes.ToText(cmp.Or(l.brokerSetting(config.segmentKey).Value, "100MiB")))
 			l.Use.BrokerKeys = append(l.Use.BrokerKeys, config.segmentKey)
 		}
 	}
@@ -47,7 +49,7 @@ func (l *loader) addInternalConfigs() {
 
 // SharedWith returns those of the settings for all topics that apply to one. Kafka's own topics keep their configs and their
 // counts, because brokers and consumers depend on them. Only their names, and broker settings, change those.
-func SharedWith(topic string, settings []core.Pair) []core.Pair {
+func SharedWith(topic string, settings conf.Edits) conf.Edits {
 	if !IsCreatedByKafka(topic) {
 		return settings
 	}
@@ -55,18 +57,18 @@ func SharedWith(topic string, settings []core.Pair) []core.Pair {
 }
 
 // SharedWithNone returns a warning if a setting for all topics has no effect, because all of them are Kafka's own. Otherwise it returns "".
-func SharedWithNone(topics []string, settings []core.Pair) string {
+func SharedWithNone(topics []string, settings conf.Edits) string {
 	i := slices.IndexFunc(settings, AltersTopic)
 	if i < 0 || len(topics) == 0 || slices.ContainsFunc(topics, func(name string) bool { return !IsCreatedByKafka(name) }) {
 		return ""
 	}
-	return fmt.Sprintf("%s does not apply to Kafka's own topics; use NAME:%[1]s to set it for one", settings[i].Key)
+	return fmt.Sprintf("%s does not apply to Kafka's own topics; use NAME:%[1]s to set it for one", settings[i].Target())
 }
 
 // AltersTopic reports whether a setting is a topic config or a count, and not a broker's default or a workload.
-func AltersTopic(p core.Pair) bool {
-	row, synonym, known := core.SettingOf(p.Key)
-	return p.Key == "partitions" || p.Key == "replication.factor" || known && synonym == nil && !row.Own && !row.Broker
+func AltersTopic(p conf.Edit) bool {
+	row, synonym, known := core.SettingOf(p.Target())
+	return p.SetsUnnamed(conf.Partitions) || p.SetsUnnamed(conf.ReplicationFactor) || known && synonym == nil && !row.Own && !row.Broker
 }
 
 // brokerSetting returns a key of the broker configuration in the files, or the zero Setting.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // This file adds the topics that only the user's settings have to those that exist.
@@ -27,13 +27,13 @@ func NewTopics(d *Description) (names []string) {
 }
 
 // withOwnCount returns the names in settings such as NAME:partitions=12 that no topic has.
-func (l *loader) withOwnCount(settings []core.Pair) (names []string) {
+func (l *loader) withOwnCount(settings conf.Edits) (names []string) {
 	seen := make(map[string]bool, len(l.Description.Topics))
 	for i := range l.Description.Topics {
 		seen[l.Description.Topics[i].Name] = true
 	}
 	for _, p := range settings {
-		if name, isCount := strings.CutSuffix(p.Key, ":partitions"); isCount && !seen[name] && core.CheckTopicName(name) == nil {
+		if name, isCount := strings.CutSuffix(p.Target(), ":partitions"); isCount && !seen[name] && core.CheckTopicName(name) == nil {
 			names = append(names, name)
 			seen[name] = true
 		}
@@ -42,7 +42,7 @@ func (l *loader) withOwnCount(settings []core.Pair) (names []string) {
 }
 
 // createdAfterDir returns the topics that are created after [Edits.AddDir].
-func (l *loader) createdAfterDir(settings []core.Pair) []string {
+func (l *loader) createdAfterDir(settings conf.Edits) []string {
 	if l.Edits.AddDir == "" {
 		return nil
 	}
@@ -50,9 +50,9 @@ func (l *loader) createdAfterDir(settings []core.Pair) []string {
 }
 
 // typedNew returns the unknown names that have their own throughput and partition count. With less, a name is more likely a misspelling.
-func (l *loader) typedNew(settings []core.Pair) []string {
+func (l *loader) typedNew(settings conf.Edits) []string {
 	topicNames := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
-		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !names.HasKey(settings, name+":topic.produce", name+":produce")
+		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !settings.Has(name+":topic.produce", name+":produce")
 	})
 	return slices.Concat(topicNames, l.createdAfterDir(settings))
 }
@@ -73,6 +73,6 @@ func (l *loader) addNewTopics(names []string) {
 }
 
 // forNewTopic returns the settings for all topics without those that describe existing data.
-func forNewTopic(shared []core.Pair) []core.Pair {
-	return slices.DeleteFunc(slices.Clone(shared), func(p core.Pair) bool { return keyset.Measurement.Has(p.Key) })
+func forNewTopic(shared conf.Edits) conf.Edits {
+	return slices.DeleteFunc(slices.Clone(shared), func(p conf.Edit) bool { return keyset.Measurement.Has(p.Target()) })
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -44,7 +44,7 @@ type realCluster struct {
 func NamesBrokers(d *Description) bool { return len(d.realCluster.brokers) > 0 }
 
 // addRealCluster notes the real cluster, before settings change the brokers. It adds the brokers that are down.
-func (l *loader) addRealCluster(settings []core.Pair, leaving []int32) {
+func (l *loader) addRealCluster(settings conf.Edits, leaving []int32) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.Description.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
@@ -76,7 +76,7 @@ func (l *loader) addRealCluster(settings []core.Pair, leaving []int32) {
 }
 
 // ScannedVersion returns the version of the oldest broker in a scan, or 0 without one. The setting kafka.version can lower it.
-func ScannedVersion(inv *inventory.Inventory, settings []core.Pair) units.Version {
+func ScannedVersion(inv *inventory.Inventory, settings conf.Edits) units.Version {
 	c := Observed(inv)
 	if c == nil || inv.Version == nil || !slices.ContainsFunc(c.Brokers, func(b snapshot.Broker) bool { return b.VersionGuess != "" }) {
 		return 0

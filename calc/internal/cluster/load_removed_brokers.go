@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
@@ -77,18 +77,18 @@ func (l *loader) remove(ids []int32) {
 }
 
 // CountBesideRemoval is the problem of a change that has both brokers and [RemoveBrokerKey].
-func CountBesideRemoval(removal core.Pair) *units.FieldError {
+func CountBesideRemoval(removal conf.Edit) *units.FieldError {
 	return &units.FieldError{
-		Key: removal.Key, Value: removal.Value, Problem: "conflicts with another number of brokers in the same change",
+		Key: removal.Target(), Value: removal.Value, Problem: "conflicts with another number of brokers in the same change",
 		Hint: "use only one of them; to replace a broker, first add the new one to the cluster, and scan again",
 	}
 }
 
 // removeNamed applies [RemoveBrokerKey]. count is the setting brokers, or 0.
-func (l *loader) removeNamed(p core.Pair, count int) {
+func (l *loader) removeNamed(p conf.Edit, count int) {
 	const mostListed = 30
 	reject := func(problem, hint string) {
-		l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+		l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint})
 	}
 	ids, existing := parseBrokerIDs(p.Value), slices.Sorted(slices.Values(idsOf(l.Description.Brokers)))
 	unknown := slices.IndexFunc(ids, func(id int32) bool { return !slices.Contains(existing, id) })
@@ -116,7 +116,7 @@ func (l *loader) removeNamed(p core.Pair, count int) {
 }
 
 // NamedRemovals returns the IDs that [RemoveBrokerKey] has among some settings, in ascending order. It is nil without a valid list.
-func NamedRemovals(settings []core.Pair) []int32 {
+func NamedRemovals(settings conf.Edits) []int32 {
 	return parseBrokerIDs(valueOf(settings, RemoveBrokerKey))
 }
 

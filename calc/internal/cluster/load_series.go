@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/units"
@@ -36,7 +36,7 @@ func (l *loader) takeWholeSeries(t *Topic) {
 		series = valueOf(l.Description.Settings, "produce.series")
 	}
 	if entries, isWhole := core.CutWholeTopic(series); isWhole {
-		t.wholeSeries, t.Settings = entries, append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: entries})
+		t.wholeSeries, t.Settings = entries, append(slices.Clip(t.Settings), conf.ProduceSeries.To(entries))
 		t.shareSeries()
 	}
 	if _, measured := t.origins.of("produce"); series != "" && measured && !l.isTyped("topic.produce", "produce", t.Name+":topic.produce", t.Name+":produce") {
@@ -46,7 +46,7 @@ func (l *loader) takeWholeSeries(t *Topic) {
 
 // WholeSeries returns a topic's series for all partitions together as a value of produce.series, or "" if it was not specified so.
 func WholeSeries(t *Topic) string {
-	if t.wholeSeries == "" || !names.HasKey(t.Settings, "produce.series") {
+	if t.wholeSeries == "" || !t.Settings.Has("produce.series") {
 		return ""
 	}
 	return core.WholeTopic + t.wholeSeries
@@ -76,11 +76,11 @@ func (l *loader) addSeriesOfFile() {
 	case t == nil:
 		return // the inventory warns that its series is not used
 	}
-	fromFile := len(all) == 1 && !names.HasKey(t.Settings, "produce.series")
+	fromFile := len(all) == 1 && !t.Settings.Has("produce.series")
 	if fromFile {
 		l.Use.Parts |= inventory.TrafficSeries
 		l.Description.series = continuationOf(all[0].Series)
-		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "produce.series", Value: continued(all[0].Series, l.Description.series)})
+		t.Settings = append(slices.Clip(t.Settings), conf.ProduceSeries.To(continued(all[0].Series, l.Description.series)))
 	}
 	series, given := lastValue(t.Settings, "produce.series")
 	switch {
@@ -142,14 +142,14 @@ func (l *loader) seriesTopic() *Topic {
 
 // shareSeries divides a series of the whole topic among its partitions.
 func (t *Topic) shareSeries() {
-	if t.wholeSeries == "" || !names.HasKey(t.Settings, "produce.series") { // a question may have replaced it
+	if t.wholeSeries == "" || !t.Settings.Has("produce.series") { // a question may have replaced it
 		return
 	}
-	share := core.Pair{Key: "produce.series", Value: t.wholeSeries}
+	share := conf.ProduceSeries.To(t.wholeSeries)
 	if t.Partitions > 1 {
 		share.Value = scaleSeries(t.wholeSeries, 1, int64(t.Partitions))
 	}
-	t.Settings = append(slices.DeleteFunc(slices.Clone(t.Settings), func(p core.Pair) bool { return p.Key == share.Key }), share)
+	t.Settings = append(slices.DeleteFunc(slices.Clone(t.Settings), func(p conf.Edit) bool { return p.Key == share.Key }), share)
 }
 
 // highestRate returns the highest throughput in a value of produce.series.

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/inventory"
@@ -19,10 +20,10 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-func pairs(settings string) (all []core.Pair) {
+func pairs(settings string) (all conf.Edits) {
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		all = append(all, core.Pair{Key: key, Value: value})
+		all = append(all, conf.ReadEdit(key, value))
 	}
 	return all
 }

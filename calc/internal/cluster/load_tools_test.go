@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 )
 
 // What kafka-log-dirs.sh prints about a cluster is its start.
@@ -29,7 +29,7 @@ func TestFromTools(t *testing.T) {
 func TestADirectoryThatIsSmallerThanItsReplicasIsNamed(t *testing.T) {
 	t.Parallel()
 	listing := `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/a","partitions":[{"partition":"t-0","size":200000000000}]}]}]}`
-	d, _, err := Load(Input{Files: []File{{Name: "x", Data: []byte(listing)}}, Settings: []core.Pair{{Key: "disk", Value: "100GiB"}}})
+	d, _, err := Load(Input{Files: []File{{Name: "x", Data: []byte(listing)}}, Settings: conf.Edits{{Key: "disk", Value: "100GiB"}}})
 	if err == nil {
 		_, err = Run(d, nil)
 	}

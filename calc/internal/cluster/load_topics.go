@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -74,7 +74,7 @@ func (l *loader) weighTotalRate() {
 			measured = intmath.Add(measured, r.BytesPerSecond)
 		}
 	}
-	if measured == 0 || names.HasKey(l.Use.Overrides, "topic.produce") {
+	if measured == 0 || l.Use.Overrides.Has("topic.produce") {
 		return
 	}
 	var longest units.Millis
@@ -83,7 +83,7 @@ func (l *loader) weighTotalRate() {
 		if !IsUserTopic(t) {
 			continue
 		}
-		if t.Produce.Zero() && (!t.HasThroughput() || names.HasKey(t.Settings, "produce.series")) {
+		if t.Produce.Zero() && (!t.HasThroughput() || t.Settings.Has("produce.series")) {
 			return // it may receive the rest
 		}
 		planned = intmath.Add(planned, intmath.MulDiv(l.Description.dailyBytes(t), int64(max(t.Count, 1)), int64(units.Day/units.Second)))
@@ -101,7 +101,7 @@ func (l *loader) weighTotalRate() {
 
 func (l *loader) addBrokerSettings() {
 	d := l.Description
-	var settings []core.Pair
+	var settings conf.Edits
 	for _, s := range l.Inventory.Settings(nil) {
 		row, _, _ := core.SettingOf(s.Key)
 		own, isDescribed := sameSetting(d.Settings, s.Key)
@@ -114,9 +114,9 @@ func (l *loader) addBrokerSettings() {
 			}
 		case isDescribed:
 			l.warn(s.Place, "%s=%s is not used, because the description sets %s", s.Key, s.Value, row.Key)
-			l.disagree("", own, core.Pair{Key: s.Key, Value: s.Value})
+			l.disagree("", own, conf.Edit{Key: s.Key, Value: s.Value})
 		default:
-			settings = append(settings, core.Pair{Key: s.Key, Value: s.Value})
+			settings = append(settings, conf.Edit{Key: s.Key, Value: s.Value})
 			d.origins.set(s.Key, placeIn(s.Place))
 		}
 	}
@@ -124,7 +124,7 @@ func (l *loader) addBrokerSettings() {
 }
 
 // sameSetting finds a key or one of its synonyms among some settings. The topic's key comes first.
-func sameSetting(settings []core.Pair, key string) (core.Pair, bool) {
+func sameSetting(settings conf.Edits, key string) (conf.Edit, bool) {
 	row, _, _ := core.SettingOf(key)
 	keys := []string{row.Key}
 	for _, synonym := range row.Inherits {
@@ -132,14 +132,14 @@ func sameSetting(settings []core.Pair, key string) (core.Pair, bool) {
 	}
 	for _, key := range append(keys, key) {
 		if value, given := lastValue(settings, key); given {
-			return core.Pair{Key: key, Value: value}, true
+			return conf.Edit{Key: key, Value: value}, true
 		}
 	}
-	return core.Pair{}, false
+	return conf.Edit{}, false
 }
 
 // addTopic merges one topic of the files into t. described are the description's settings for all topics.
-func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []core.Pair) {
+func (l *loader) addTopic(t *Topic, read *inventory.Topic, described conf.Edits) {
 	if t.Place.File == "" {
 		t.Place = placeIn(read.Place)
 	}
@@ -179,11 +179,11 @@ func (l *loader) addTopic(t *Topic, read *inventory.Topic, described []core.Pair
 		case s.Key == "skew":
 			_ = t.Set(s.Key, s.Value) // the reader has validated it
 		default:
-			t.Settings = append(t.Settings, core.Pair{Key: s.Key, Value: s.Value})
+			t.Settings = append(t.Settings, conf.Edit{Key: s.Key, Value: s.Value})
 		}
 		if set && old != s.Value {
 			l.warn(s.Place, "topic %s: %s=%s overrides the value %s in the description", t.Name, s.Key, s.Value, old)
-			l.disagree(t.Name, core.Pair{Key: s.Key, Value: old}, core.Pair{Key: s.Key, Value: s.Value})
+			l.disagree(t.Name, conf.Edit{Key: s.Key, Value: old}, conf.Edit{Key: s.Key, Value: s.Value})
 		}
 		t.origins.set(s.Key, placeIn(s.Place))
 	}
@@ -310,11 +310,11 @@ func (l *loader) warnMissingSizes() {
 }
 
 // addTopics adds the named topics. Settings without any topic define a single one.
-func (l *loader) addTopics(topicNames []string, settings []core.Pair) {
+func (l *loader) addTopics(topicNames []string, settings conf.Edits) {
 	d := l.Description
-	definesTopic := names.HasKey(settings, "topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
+	definesTopic := settings.Has("topic.produce", "produce", "produce.series", "partitions", "topic.size", "partition.size", TotalKey)
 	if l.createdAfterDir(settings) == nil { // otherwise these are only their defaults
-		definesTopic = definesTopic || names.HasKey(settings, "retention.ms", "retention.bytes", "topic.keys", "record.keys")
+		definesTopic = definesTopic || settings.Has("retention.ms", "retention.bytes", "topic.keys", "record.keys")
 	}
 	definesTopic = definesTopic || l.Series != nil || len(l.Inventory.Series) > 0
 	mainName, _ := lastValue(settings, "topic.name")
@@ -345,7 +345,7 @@ func (l *loader) addTopics(topicNames []string, settings []core.Pair) {
 }
 
 // override applies the user's settings: first those for all topics, then those for one.
-func (l *loader) override(settings []core.Pair) {
+func (l *loader) override(settings conf.Edits) {
 	d := l.Description
 	shared, own := l.sortByScope(settings)
 	hasFiles := len(l.Inventory.Files) > 0 || slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Place.File != "" })
@@ -382,23 +382,23 @@ func (l *loader) override(settings []core.Pair) {
 }
 
 // sortByScope returns the settings for all topics, and those for one by its name. It applies those of the cluster, and rejects invalid ones.
-func (l *loader) sortByScope(settings []core.Pair) (shared []core.Pair, own map[string][]core.Pair) {
+func (l *loader) sortByScope(settings conf.Edits) (shared conf.Edits, own map[string]conf.Edits) {
 	d := l.Description
-	shared, own = make([]core.Pair, 0, len(settings)), map[string][]core.Pair{}
+	shared, own = make(conf.Edits, 0, len(settings)), map[string]conf.Edits{}
 	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
-		name, key, scoped := names.CutTopic(p.Key)
+		name, key, scoped := p.Topic, p.Key, p.Topic != ""
 		switch {
 		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
 			l.reject(name, &units.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
 		case scoped && key == "topic.name" && p.Value == name && l.Select == nil: // it would keep equal topics from sharing a simulation
 		case scoped:
-			own[name] = append(own[name], core.Pair{Key: key, Value: p.Value})
-		case IsBrokerKey(p.Key) || p.Key == "topic.name" && l.Select == nil:
+			own[name] = append(own[name], conf.Edit{Key: key, Value: p.Value})
+		case IsBrokerKey(p.Target()) || p.SetsUnnamed(conf.TopicName) && l.Select == nil:
 		default:
-			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
+			if err := new(core.Input).Set(p.Target(), p.Value); err != nil {
 				l.reject("", err)
-			} else if l.Select != nil && l.OfTopic(p.Key) {
+			} else if l.Select != nil && l.OfTopic(p.Target()) {
 				name := d.Topics[l.Selected].Name
 				own[name] = slices.Insert(own[name], ofSelected, p)
 				ofSelected++
@@ -411,20 +411,20 @@ func (l *loader) sortByScope(settings []core.Pair) (shared []core.Pair, own map[
 }
 
 // warnOfSharedAmounts warns of a throughput or a size that applies to each topic, and may be meant as their total.
-func (l *loader) warnOfSharedAmounts(shared []core.Pair, hasFiles bool) {
+func (l *loader) warnOfSharedAmounts(shared conf.Edits, hasFiles bool) {
 	d := l.Description
-	if len(d.Topics) > 1 && names.HasKey(shared, "topic.produce") && hasFiles {
+	if len(d.Topics) > 1 && shared.Has("topic.produce") && hasFiles {
 		l.warn(inventory.Place{}, "topic.produce applies to each topic; use NAME:topic.produce for one, or %s for the total of measured topics", TotalKey)
 	}
 	for _, key := range keyset.Measurement {
-		if len(d.Topics)-len(NewTopics(d)) > 1 && names.HasKey(shared, key) {
+		if len(d.Topics)-len(NewTopics(d)) > 1 && shared.Has(key) {
 			l.warn(inventory.Place{}, "%s applies to each topic; use NAME:%s to set it for one", key, key)
 		}
 	}
 }
 
 // checkTopicNames rejects the settings for a topic that is not among topicNames.
-func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string) {
+func (l *loader) checkTopicNames(own map[string]conf.Edits, topicNames []string) {
 	others := maps.Clone(own)
 	for _, name := range topicNames {
 		delete(others, name)
@@ -436,7 +436,7 @@ func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string
 			l.checkMetadataLimits(own[name])
 		case slices.ContainsFunc(own[name], hasUnknownKey): // with the right key, the settings may add the topic
 			p := own[name][slices.IndexFunc(own[name], hasUnknownKey)]
-			l.reject(name, new(core.Input).Set(p.Key, p.Value))
+			l.reject(name, new(core.Input).Set(p.Target(), p.Value))
 		default:
 			known := topicNames
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
@@ -445,21 +445,21 @@ func (l *loader) checkTopicNames(own map[string][]core.Pair, topicNames []string
 			if len(known) > 1 {
 				known = slices.DeleteFunc(slices.Clone(known), func(name string) bool { return name == l.DiskUsage.Topic })
 			}
-			l.rejectUnknownTopic(name, known, names.HasKey(own[name], "topic.produce", "produce"))
+			l.rejectUnknownTopic(name, known, own[name].Has("topic.produce", "produce"))
 		}
 	}
 }
 
-func hasUnknownKey(p core.Pair) bool {
-	return slices.ContainsFunc(core.Problems(new(core.Input).Set(p.Key, p.Value)), func(e *units.FieldError) bool { return e.Problem == core.ProblemUnknownSetting })
+func hasUnknownKey(p conf.Edit) bool {
+	return slices.ContainsFunc(core.Problems(new(core.Input).Set(p.Target(), p.Value)), func(e *units.FieldError) bool { return e.Problem == core.ProblemUnknownSetting })
 }
 
 // overrideOwn applies the settings for one topic, after those for all.
-func (l *loader) overrideOwn(t *Topic, settings []core.Pair) {
+func (l *loader) overrideOwn(t *Topic, settings conf.Edits) {
 	l.overrideTopic(t, settings, t.Name)
 	// produce is per partition, so it depends on the final partition count.
 	if value, ok := lastValue(t.Settings, "produce"); ok {
-		t.Settings = slices.DeleteFunc(t.Settings, func(p core.Pair) bool { return p.Key == "produce" })
+		t.Settings = slices.DeleteFunc(t.Settings, func(p conf.Edit) bool { return p.Sets(conf.Produce) })
 		l.Description.inheritCountsOf(t)
 		l.setPartitionRate(t, value)
 	}
@@ -489,11 +489,11 @@ func unknownTopicHint(name string, known []string, hasRate bool) string {
 
 // checkMetadataLimits validates the settings of the metadata topic if no file describes it. The topic is then not simulated, but
 // every question checks its retention, and must accept the fix for it.
-func (l *loader) checkMetadataLimits(settings []core.Pair) {
+func (l *loader) checkMetadataLimits(settings conf.Edits) {
 	for _, p := range settings {
-		err := new(core.Input).Set(p.Key, p.Value)
-		if err == nil && p.Key != "retention.ms" && p.Key != "retention.bytes" {
-			err = &units.FieldError{Key: p.Key, Value: p.Value, Problem: "needs a file that describes this topic",
+		err := new(core.Input).Set(p.Target(), p.Value)
+		if err == nil && !p.SetsUnnamed(conf.RetentionMs) && !p.SetsUnnamed(conf.RetentionBytes) {
+			err = &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "needs a file that describes this topic",
 				Hint: "add the output of kafka-topics.sh --describe"}
 		}
 		if err != nil {
@@ -503,8 +503,8 @@ func (l *loader) checkMetadataLimits(settings []core.Pair) {
 }
 
 // setClusterKey applies a valid setting if it belongs to the cluster and not to a topic.
-func (d *Description) setClusterKey(p core.Pair) bool {
-	switch p.Key {
+func (d *Description) setClusterKey(p conf.Edit) bool {
+	switch p.Target() {
 	case "horizon":
 		d.Horizon, _ = units.ParseMillis(p.Value)
 	case "kafka.version":
@@ -519,12 +519,12 @@ func (d *Description) setClusterKey(p core.Pair) bool {
 }
 
 // overrideTopic applies settings to a topic. scope is the topic's name if they are for it alone.
-func (l *loader) overrideTopic(t *Topic, settings []core.Pair, scope string) {
-	if value, ok := lastValue(settings, "produce"); ok && names.HasKey(settings, "topic.produce") {
+func (l *loader) overrideTopic(t *Topic, settings conf.Edits, scope string) {
+	if value, ok := lastValue(settings, "produce"); ok && settings.Has("topic.produce") {
 		l.reject(scope, &units.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
 	}
 	for _, p := range settings {
-		if err := t.Set(p.Key, p.Value); err != nil {
+		if err := t.Set(p.Target(), p.Value); err != nil {
 			l.reject(scope, err)
 		}
 	}
@@ -563,8 +563,8 @@ func (t *Topic) Set(key, value string) error {
 		return err
 	}
 	t.origins.set(key, Place{})
-	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p core.Pair) bool { // copies of the topic share the slice
-		return p.Key == key || p.Key == "produce" && key == "topic.produce"
+	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(p conf.Edit) bool { // copies of the topic share the slice
+		return p.Key == key || p.Sets(conf.Produce) && key == "topic.produce"
 	})
 	setCount := func(field *int, unset *bool) {
 		n, _ := parseCount(value)
@@ -586,7 +586,7 @@ func (t *Topic) Set(key, value string) error {
 		t.Skew, _ = ParseSkew(value)
 		t.hasSkew = true
 	default:
-		t.Settings = append(t.Settings, core.Pair{Key: key, Value: value})
+		t.Settings = append(t.Settings, conf.Edit{Key: key, Value: value})
 	}
 	return nil
 }

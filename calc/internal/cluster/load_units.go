@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 )
 
@@ -26,8 +26,8 @@ func UnitChoice(d *Description) format.Choice {
 	if busiest != nil {
 		return format.Choose(InputOf(d, busiest).Given)
 	}
-	hasSize := func(p core.Pair) bool {
-		return strings.HasSuffix(p.Key, "retention.bytes") && p.Value != "-1" || p.Key == "produce.series"
+	hasSize := func(p conf.Edit) bool {
+		return strings.HasSuffix(p.Key, "retention.bytes") && p.Value != "-1" || p.Sets(conf.ProduceSeries)
 	}
 	if slices.ContainsFunc(d.Settings, hasSize) || slices.ContainsFunc(d.Topics, func(t Topic) bool { return slices.ContainsFunc(t.Settings, hasSize) }) {
 		return d.units

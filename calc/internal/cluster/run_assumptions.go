@@ -190,7 +190,7 @@ func (r *runner) warnings() (all []string) {
 			seen[key], all = true, append(all, text)
 		}
 	}
-	ignore := func(pairs []core.Pair) {
+	ignore := func(pairs conf.Edits) {
 		for _, p := range pairs {
 			if why := ignoredKeys[p.Key]; why != "" {
 				warn(p.Key, fmt.Sprintf("%s=%s is not used: %s", p.Key, p.Value, why))

@@ -5,7 +5,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -40,7 +39,7 @@ func Shortened(d *Description) *Description {
 	case needed == 0 || needed >= horizon || d.Horizon > 0 && needed >= d.Horizon || grows && (scheduled || shrinks || d.Horizon == 0):
 		return d
 	case grows:
-		short.Horizon, short.Settings = d.Horizon, append(slices.Clip(d.Settings), core.Pair{Key: "produce.start", Value: (d.Horizon - needed).Text()})
+		short.Horizon, short.Settings = d.Horizon, append(slices.Clip(d.Settings), conf.ProduceStart.To(d.Horizon-needed))
 	default:
 		short.Horizon = needed
 	}

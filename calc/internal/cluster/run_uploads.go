@@ -28,7 +28,7 @@ type Backlog struct {
 
 // HasUploadQuota reports whether the brokers of a description have an upload quota.
 func HasUploadQuota(d *Description) bool {
-	limits := func(settings []core.Pair) bool {
+	limits := func(settings conf.Edits) bool {
 		quota, ok := core.ParseAmount(conf.RemoteLogManagerCopyMaxBytesPerSecond, valueOf(settings, upload.QuotaKey))
 		return ok && quota < outcome.MaxBytes // files often list the default
 	}

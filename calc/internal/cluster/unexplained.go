@@ -3,8 +3,8 @@ package cluster
 import (
 	"cmp"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -92,11 +92,11 @@ func (t *Topic) simulatedRate(rate units.Rate) units.Rate {
 }
 
 // simulatedLoads is [Topic.simulatedRate] for the daily peak and the series among some settings. Bursts stay as they are.
-func (t *Topic) simulatedLoads(settings []core.Pair) (loads []core.Pair) {
+func (t *Topic) simulatedLoads(settings conf.Edits) (loads conf.Edits) {
 	for _, key := range []string{"topic.peak", "produce.series"} {
 		if value, given := lastValue(settings, key); given && t.size.IsScaled() {
 			num, den := t.size.Scale()
-			loads = append(loads, scaledRate(core.Pair{Key: key, Value: value}, num, den))
+			loads = append(loads, scaledRate(conf.Edit{Key: key, Value: value}, num, den))
 		}
 	}
 	return loads

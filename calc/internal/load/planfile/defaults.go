@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/link"
 )
 
 // addStoredDefaults enters the values that a file implies, and that an empty field does not mean.
@@ -33,7 +34,7 @@ func (d *decoder) describedGrowth() bool {
 			described.Topics = append(described.Topics, create.Topic)
 		}
 	}
-	return slices.ContainsFunc(described.Topics, func(t cluster.Topic) bool { return Document{Cluster: t.Settings}.Grows() })
+	return slices.ContainsFunc(described.Topics, func(t cluster.Topic) bool { return Document{Cluster: link.PairsOf(t.Settings)}.Grows() })
 }
 
 // HasSharedCount reports whether a value for all topics decides the partition counts that the rows omit.

@@ -7,8 +7,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -304,13 +304,13 @@ func (s *side) dropSettingsOfMissingTopics(other *side) {
 		return
 	}
 	own, others := s.scenario.TopicNames(), other.scenario.TopicNames()
-	s.scenario.Input.Settings = without(s.scenario.Input.Settings, func(p core.Pair) bool {
-		name := names.TopicOf(p.Key)
+	s.scenario.Input.Settings = without(s.scenario.Input.Settings, func(p conf.Edit) bool {
+		name := p.Topic
 		return isForOneTopic(p) && !own[name] && others[name]
 	})
 }
 
-func isForOneTopic(p core.Pair) bool { return names.HasTopic(p.Key) }
+func isForOneTopic(p conf.Edit) bool { return p.Topic != "" }
 
 // existing returns the topics of a side's cluster that exist on that side. The common input may also mention topics that
 // the change adds or deletes.

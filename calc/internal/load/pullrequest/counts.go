@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -15,7 +14,7 @@ import (
 // have no count keeps the one that it has.
 func (c *topicChange) counts(topic, key, defaultKey string, old, now *inventory.Count) (was, is *inventory.Count) {
 	supplied := func(s *side) *inventory.Count {
-		return countOf(link.Pairs(s.scenario.Input.Settings).Get(topic + ":" + key))
+		return countOf(s.scenario.Input.Settings.Get(topic + ":" + key))
 	}
 	inv, oldDefault := c.before.scenario.Input.Inventory, c.before.brokerValue(defaultKey)
 	changesDefault := oldDefault != c.after.brokerValue(defaultKey)

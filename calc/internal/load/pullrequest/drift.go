@@ -22,7 +22,7 @@ type Drift struct {
 
 // Declared is a value of the old files.
 type Declared struct {
-	core.Pair
+	conf.Edit
 	IsIgnored bool // the tool never applies it to the running cluster
 }
 
@@ -152,7 +152,7 @@ func countText(c *inventory.Count) string {
 }
 
 // without returns the drift without the values that some settings replace on both sides.
-func (d Drift) without(settings []core.Pair) Drift {
+func (d Drift) without(settings conf.Edits) Drift {
 	open := func(topic string, values []Declared) []Declared {
 		return without(values, func(v Declared) bool { return subjectOf(topic, v.Key).overridingKey(settings) != "" })
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -238,10 +239,10 @@ func (d definition) hiddenChange() (changed inventory.Setting, text string) {
 }
 
 // overridingKey returns the key of a setting that replaces the subject's value, or "". A broker's key replaces only a default.
-func (s subject) overridingKey(settings []core.Pair) string {
+func (s subject) overridingKey(settings conf.Edits) string {
 	for _, p := range settings {
-		if s.key != "" && (p.Key == s.key || p.Key == s.topic+":"+s.key || subjectOf("", p.Key) == s) {
-			return p.Key
+		if s.key != "" && (p.Target() == s.key || p.Target() == s.topic+":"+s.key || subjectOf("", p.Target()) == s) {
+			return p.Target()
 		}
 	}
 	return ""
@@ -266,7 +267,7 @@ func (d definition) mayCut() bool {
 
 // overrides returns a gap for each changed value that a setting overrides, and one for a value on which the files disagree.
 // stays reports whether both sides declare a topic, or brokers if that is "", so that to add or remove a value is a change too.
-func overrides(all []definition, settings []core.Pair, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
+func overrides(all []definition, settings conf.Edits, stays func(topic string) bool) (gaps, disagreement []gap.Gap) {
 	for _, d := range all {
 		i := firstOverridden(d.now)
 		switch typed := d.overridingKey(settings); {

@@ -3,8 +3,7 @@ package pullrequest
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -31,10 +30,10 @@ func (c *Change) Metadata(wanted func() bool) MetadataChange {
 	old := c.before.brokerValue(effect.MetadataRetention)
 	now := c.after.brokerValue(effect.MetadataRetention)
 	exists := m.Before != nil || isBool(c.before.brokerValue(tieringKey), true)
-	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || names.HasKey(c.after.scenario.Input.Settings, effect.MetadataRetention) {
+	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || c.after.scenario.Input.Settings.Has(effect.MetadataRetention) {
 		return m
 	}
-	unchanged := c.after.scenario.With(nil, []core.Pair{{Key: effect.MetadataRetention, Value: old}}).MetadataRisk(wanted)
+	unchanged := c.after.scenario.With(nil, conf.Edits{conf.RlmmConfigRemoteLogMetadataTopicRetentionMs.ToText(old)}).MetadataRisk(wanted)
 	if unchanged != nil && unchanged.Orphans {
 		m.After = unchanged
 		m.Gaps = []gap.Gap{{

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/placement"
@@ -56,7 +55,7 @@ func (c *Change) resizeRunning() {
 	now := volumesByBroker(c.after.scenario.Input.Inventory)
 	brokers := cluster.BrokersOf(c.After.Description)
 	isRunning := len(c.after.scenario.Input.Inventory.LogDirs) > 0 || len(now) < len(old)
-	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || names.HasKey(c.after.scenario.Input.Settings, "brokers") ||
+	if !isRunning || old == nil || now == nil || len(brokers.Brokers) != len(old) || c.after.scenario.Input.Settings.Has("brokers") ||
 		len(now) < len(old) && !brokers.Balanced {
 		return
 	}
@@ -66,7 +65,7 @@ func (c *Change) resizeRunning() {
 	sameSize := func(a, b inventory.Volume) bool { return a.Bytes == b.Bytes }
 	for i, volumes := range now {
 		switch {
-		case volumes == nil || names.HasKey(c.after.scenario.Input.Settings, "disk", "volumes", "log.dirs"):
+		case volumes == nil || c.after.scenario.Input.Settings.Has("disk", "volumes", "log.dirs"):
 		case slices.EqualFunc(volumes, old[i%len(old)], sameSize): // the measured sizes are more exact
 		case i >= len(old):
 			setVolumes(&resized[i], volumes)

@@ -3,15 +3,12 @@ package pullrequest
 import (
 	"reflect"
 	"slices"
-	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 )
 
@@ -39,7 +36,7 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 	}
 	was, is := exists(c.Before), exists(c.After)
 	today = c.before.scenario.Edited(func(in *scenario.Input) {
-		in.Finish = func(d *cluster.Description, _ []core.Pair) {
+		in.Finish = func(d *cluster.Description, _ conf.Edits) {
 			f.finish(d, was)
 			if !reflect.DeepEqual(old.Brokers, c.brokersBefore.Brokers) {
 				d.Brokers = slices.Clone(old.Brokers)
@@ -50,13 +47,13 @@ func (c *Change) Sides(f Facts) (today, changed *scenario.Scenario) {
 		in.Inventory, in.Settings, in.FilesChangeNoSize = c.measured, slices.Clone(in.Settings), f.IsEmpty
 		for _, t := range c.After.Description.Topics {
 			if c.repartitioned[t.Name] { // as a setting, the count keeps the measured replicas
-				in.Settings = append(in.Settings, core.Pair{Key: names.WithTopic(t.Name, "partitions"), Value: strconv.Itoa(t.Partitions)})
+				in.Settings = append(in.Settings, conf.Partitions.To(int64(t.Partitions)).For(t.Name))
 			}
 		}
 		if f.Balanced {
-			in.Settings = append(link.Pairs(in.Settings).Without("placement"), core.Pair{Key: "placement", Value: "balanced"})
+			in.Settings = append(in.Settings.Without("placement"), conf.Edit{Key: "placement", Value: "balanced"})
 		}
-		in.Finish = func(d *cluster.Description, settings []core.Pair) {
+		in.Finish = func(d *cluster.Description, settings conf.Edits) {
 			for i, t := range d.Topics {
 				if f.Unapplied[t.Name] && was[t.Name] != nil {
 					d.Topics[i] = *was[t.Name]
@@ -110,9 +107,9 @@ func (f Facts) finish(d *cluster.Description, exists map[string]*cluster.Topic) 
 }
 
 // withTyped returns the brokers after the change, with the count and the disks that further settings have given the merged ones.
-func (c *Change) withTyped(on, merged usage.Cluster, settings []core.Pair) []placement.BrokerSpec {
+func (c *Change) withTyped(on, merged usage.Cluster, settings conf.Edits) []placement.BrokerSpec {
 	isTyped := func(key string) bool {
-		return link.Pairs(settings).Get(key) != link.Pairs(c.after.scenario.Input.Settings).Get(key)
+		return settings.Get(key) != c.after.scenario.Input.Settings.Get(key)
 	}
 	if isTyped("brokers") {
 		on = on.Resized(len(merged.Brokers))

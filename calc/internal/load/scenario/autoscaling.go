@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -53,7 +53,7 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	}
 	if text := svc.Option(TargetKey); text != "" {
 		a.Keys = append(a.Keys, TargetKey)
-		share, _ := parseUsage(core.Pair{}, text)
+		share, _ := parseUsage(conf.Edit{}, text)
 		a.Target = share * 100 / Whole
 	}
 	return a
@@ -173,7 +173,7 @@ func (s *Scenario) fullestToday() usage.Running {
 func (s *Scenario) startingSize() (_ inventory.Volume, mayHaveGrown bool) {
 	inv := s.Input.Inventory
 	volume, isDeclared := inv.SmallestVolume()
-	if !isDeclared || names.HasKey(s.Input.Settings, "disk") || s.Input.ServiceID != "" && s.Input.ServiceID != inv.Service {
+	if !isDeclared || s.Input.Settings.Has("disk") || s.Input.ServiceID != "" && s.Input.ServiceID != inv.Service {
 		return volume, false
 	}
 	return volume, slices.ContainsFunc(inv.ServiceOptions, func(o inventory.Setting) bool {

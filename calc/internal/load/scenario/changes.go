@@ -24,12 +24,12 @@ import (
 // This file reads what only a change can say: a multiple of today's throughput, and a topic that the baseline lacks, with its throughput or its size.
 
 // cutFactors separates the settings such as throughput=2x from the others. The result has them by topic, and that for all topics under "".
-func cutFactors(settings []core.Pair) (rest []core.Pair, factors map[string]cluster.Factor) {
+func cutFactors(settings conf.Edits) (rest conf.Edits, factors map[string]cluster.Factor) {
 	factors = map[string]cluster.Factor{}
 	for _, p := range settings {
-		name := names.WithoutTopic(p.Key)
+		name := p.Key
 		if num, den, isFactor := notation.ThroughputFactor(name, p.Value); isFactor {
-			factors[names.TopicOf(p.Key)] = cluster.Factor{Num: num, Den: den}
+			factors[p.Topic] = cluster.Factor{Num: num, Den: den}
 		} else {
 			rest = append(rest, p)
 		}
@@ -38,13 +38,13 @@ func cutFactors(settings []core.Pair) (rest []core.Pair, factors map[string]clus
 }
 
 // noteChangedTopics notes the factors of a change, and the topics that it adds to a baseline. A throughput of its own replaces a topic's factor.
-func (r *reader) noteChangedTopics(settings []core.Pair, factors map[string]cluster.Factor) {
+func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]cluster.Factor) {
 	all := map[string]cluster.Factor{}
 	maps.Copy(all, r.in.factors)
 	var named []string
 	for _, p := range settings {
-		name, key, isNamed := names.CutTopic(p.Key)
-		if !isNamed && figureOf(p.Key) == "topic.produce" {
+		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
+		if !isNamed && figureOf(p.Target()) == "topic.produce" {
 			clear(all)
 		} else if isNamed && figureOf(key) == "topic.produce" {
 			named = append(named, name)
@@ -64,7 +64,7 @@ func (r *reader) noteChangedTopics(settings []core.Pair, factors map[string]clus
 	today := r.baseline.mergeAll(false).Description.Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !r.baseline.Input.filesMayHaveTopics() || names.HasKey(settings, name+":partitions") // beside listed topics, it may be a misspelling
+		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.Has(name+":partitions") // beside listed topics, it may be a misspelling
 		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(r.in.added, name) {
 			r.in.added = append(slices.Clip(r.in.added), name)
 		}
@@ -72,9 +72,9 @@ func (r *reader) noteChangedTopics(settings []core.Pair, factors map[string]clus
 }
 
 // reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
-func (s *Scenario) reserving(settings []core.Pair) (topics []string) {
+func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
 	for _, p := range settings {
-		if name, isLimit := strings.CutSuffix(p.Key, ":retention.bytes"); isLimit && names.HasKey(settings, name+":partitions") {
+		if name, isLimit := strings.CutSuffix(p.Target(), ":retention.bytes"); isLimit && settings.Has(name+":partitions") {
 			topics = append(topics, name)
 		}
 	}
@@ -88,9 +88,9 @@ func (s *Scenario) reserving(settings []core.Pair) (topics []string) {
 }
 
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
-func (r *reader) rejectIncrements(changes []core.Pair) {
+func (r *reader) rejectIncrements(changes conf.Edits) {
 	for _, p := range changes {
-		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Key)), p.Value) {
+		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Target())), p.Value) {
 			r.in.reject(invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
 		}
 	}
@@ -100,10 +100,10 @@ func (r *reader) rejectIncrements(changes []core.Pair) {
 func (c *Change) AddedTopics() []string { return slices.Concat(c.newRows, c.added) }
 
 // Factors returns the multiples of today's throughput among the changes, as settings such as orders:throughput=2x.
-func (c *Change) Factors() (settings []core.Pair) {
+func (c *Change) Factors() (settings conf.Edits) {
 	for _, name := range slices.Sorted(maps.Keys(c.factors)) {
 		if f := c.factors[name]; f.Num != f.Den {
-			settings = append(settings, core.Pair{Key: names.WithTopic(name, "throughput"), Value: notation.FactorText(f.Num, f.Den)})
+			settings = append(settings, conf.Edit{Topic: name, Key: "throughput", Value: notation.FactorText(f.Num, f.Den)})
 		}
 	}
 	return settings
@@ -111,9 +111,9 @@ func (c *Change) Factors() (settings []core.Pair) {
 
 // AsComparison returns the command that compares the files of a scan with its what-ifs. files replaces those of the scenario, unless it is nil.
 func (s *Scenario) AsComparison(files []cluster.File) string {
-	var today, changes []core.Pair
+	var today, changes conf.Edits
 	for _, p := range s.typed {
-		key := names.WithoutTopic(p.Key)
+		key := p.Key
 		if r, _ := notation.Read(key, p.Value); r.Key != "" {
 			key = r.Key
 		}
@@ -132,7 +132,7 @@ func (s *Scenario) AsComparison(files []cluster.File) string {
 }
 
 // commandLine returns a command of the CLI. The changes follow --with.
-func commandLine(command string, files []cluster.File, settings, changes []core.Pair) string {
+func commandLine(command string, files []cluster.File, settings, changes conf.Edits) string {
 	words := []string{"partsize", command} //text:no
 	for _, f := range files {
 		words = append(words, quoting.Shell(f.Name))
@@ -141,7 +141,7 @@ func commandLine(command string, files []cluster.File, settings, changes []core.
 		if i == len(settings) {
 			words = append(words, "--with")
 		}
-		words = append(words, quoting.Shell(p.Key+"="+p.Value))
+		words = append(words, quoting.Shell(p.Target()+"="+p.Value))
 	}
 	return strings.Join(words, " ")
 }
@@ -150,9 +150,9 @@ func commandLine(command string, files []cluster.File, settings, changes []core.
 const usualLoadTime = units.Hour
 
 // sizesAsLoads replaces the size of each new topic that has no throughput by a throughput that ends.
-func (r *reader) sizesAsLoads(changes []core.Pair) []core.Pair {
+func (r *reader) sizesAsLoads(changes conf.Edits) conf.Edits {
 	for i, p := range changes {
-		name, key, isNamed := names.CutTopic(p.Key)
+		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
 		if !isNamed || slices.Contains(loadsIn(changes), name) {
 			continue
 		}
@@ -162,9 +162,9 @@ func (r *reader) sizesAsLoads(changes []core.Pair) []core.Pair {
 			continue
 		}
 		load := slices.Clone(changes)
-		load[i] = core.Pair{Key: names.WithTopic(name, names.Throughput), Value: "1B/s"} //text:no
-		lasts := core.Pair{Key: names.WithTopic(name, cluster.ForKey), Value: usualLoadTime.Text()}
-		if own := valueOf(changes, lasts.Key); own != "" {
+		load[i] = conf.Edit{Topic: name, Key: names.Throughput, Value: "1B/s"} //text:no
+		lasts := conf.Edit{Topic: name, Key: cluster.ForKey, Value: usualLoadTime.Text()}
+		if own := valueOf(changes, lasts.Target()); own != "" {
 			lasts.Value = own
 		} else if plain := valueOf(changes, cluster.ForKey); plain != "" && loadsIn(changes) == nil {
 			lasts.Value = plain
@@ -178,7 +178,7 @@ func (r *reader) sizesAsLoads(changes []core.Pair) []core.Pair {
 			continue
 		}
 		load[i].Value = throughputOfLoad(int64(size), topics[k].Replication, lasts)
-		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), core.Pair{Key: name, Value: p.Value})
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.ReadEdit(name, p.Value))
 		return r.sizesAsLoads(load)
 	}
 	return changes
@@ -186,19 +186,19 @@ func (r *reader) sizesAsLoads(changes []core.Pair) []core.Pair {
 
 // rowsAsLoads is [reader.sizesAsLoads] for the new topics of a plan. Only a size with one of the durations is a load: without one, it is the
 // size that a topic keeps.
-func (r *reader) rowsAsLoads(d planfile.Document, durations []core.Pair) planfile.Document {
+func (r *reader) rowsAsLoads(d planfile.Document, durations conf.Edits) planfile.Document {
 	resolved, added := d.Resolved(), planfile.NewRows(d)
 	d.Topics = slices.Clone(d.Topics)
 	for i, row := range d.Topics {
 		name, typed := row.Label(), row.Settings.Get(conf.TopicSize.String())
-		lasts := core.Pair{Key: names.WithTopic(name, cluster.ForKey)}
-		if lasts.Value = valueOf(durations, lasts.Key); typed == "" || lasts.Value == "" || !planfile.HasToday(d) || !slices.Contains(added, name) ||
+		lasts := conf.Edit{Topic: name, Key: cluster.ForKey}
+		if lasts.Value = valueOf(durations, lasts.Target()); typed == "" || lasts.Value == "" || !planfile.HasToday(d) || !slices.Contains(added, name) ||
 			slices.Contains(planfile.TriedLoads(d), name) {
 			continue
 		}
 		replicas := countOf(cmp.Or(resolved.Topics[i].Settings.Get(conf.ReplicationFactor.String()), d.Cluster.Get("default.replication.factor")))
 		if replicas < 1 {
-			problem := invalid(core.Pair{Key: names.WithTopic(name, conf.TopicSize.String()), Value: typed}, "counts all replicas", "add the replication factor of the topic")
+			problem := invalid(conf.Edit{Topic: name, Key: conf.TopicSize.String(), Value: typed}, "counts all replicas", "add the replication factor of the topic")
 			r.in.reject(problem)
 		}
 		size, isValid := core.ParseAmount(conf.TopicSize, typed)
@@ -206,13 +206,13 @@ func (r *reader) rowsAsLoads(d planfile.Document, durations []core.Pair) planfil
 			row.Settings = row.Settings.Without(conf.TopicSize.String())
 		}
 		d.Topics[i].Settings = row.Settings.With(conf.TopicProduce.String(), throughputOfLoad(int64(size), replicas, lasts))
-		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), core.Pair{Key: name, Value: typed})
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.ReadEdit(name, typed))
 	}
 	return d
 }
 
 // throughputOfLoad returns the throughput that writes a size with all replicas within a value of [cluster.ForKey].
-func throughputOfLoad(size int64, replicas int, lasts core.Pair) string {
+func throughputOfLoad(size int64, replicas int, lasts conf.Edit) string {
 	time, _ := ReadDuration(lasts) // an invalid one is reported as that of the load
 	perSecond := intmath.MulDivUp(size/int64(max(replicas, 1)), int64(units.Second), int64(max(time, units.Minute)))
 	return fmt.Sprintf("%dB/s", max(perSecond, 1)) //text:no
@@ -223,7 +223,7 @@ func (c *Change) SizeOfLoad(topic string) string { return valueOf(c.loadSizes, t
 
 // ReadChange reads one setting as [Scenario.With] does, and returns its value in plain notation. It is for a value that reaches its
 // question through a link, which accepts more than a command.
-func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
+func ReadChange(p conf.Edit) (value string, problem *units.FieldError) {
 	if isDuration(p) {
 		lasts, problem := ReadDuration(p)
 		return lasts.Text(), problem
@@ -243,7 +243,7 @@ func ReadChange(p core.Pair) (value string, problem *units.FieldError) {
 		return restore.text(), problem
 	}
 	var own reader
-	settings, _ := cutFactors([]core.Pair{p})
+	settings, _ := cutFactors(conf.Edits{p})
 	own.rejectIncrements(settings)
 	own.readSettings(settings, "")
 	if len(own.in.unreadable) > 0 {

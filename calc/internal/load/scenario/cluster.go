@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
@@ -21,7 +21,7 @@ type Cluster struct {
 	Goals
 	Service Service
 	// Typed are the user's settings, without the goals and the service's options.
-	Typed    []core.Pair
+	Typed    conf.Edits
 	Assumed  []core.Assumption // by the caller, and about the service
 	Warnings []string
 	Notices  []inventory.Notice // about the files; they are the first of the warnings
@@ -49,27 +49,27 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if s.Input.Defaults != nil && s.Input.Defaults.Problems != nil { // further problems would be consequences
 		return c, errors.Join(errs...)
 	}
-	var options []core.Pair
+	var options conf.Edits
 	for _, p := range s.Input.Settings {
-		_, isOption := provider.OptionOf(p.Key)
+		_, isOption := provider.OptionOf(p.Target())
 		switch {
-		case IsGoal(p.Key):
-		case cluster.IsBrokerKey(p.Key):
+		case IsGoal(p.Target()):
+		case cluster.IsBrokerKey(p.Target()):
 			c.Typed = append(c.Typed, p)
-		case p.Key == "for":
+		case p.Target() == "for":
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
 		case s.isUnreadOption(p):
-			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
+			errs = append(errs, InputError(p.Target(), "%v", optionProblem(p)))
 		case isOption && s.Input.ServiceID == "" && s.Input.Inventory.Service == "":
 			hint := "select a service, or remove it"
-			if p.Key == "storage" {
+			if p.Target() == "storage" {
 				hint = "use disk for the size of each broker's disk, or select a service"
 			}
 			errs = append(errs, Invalid(p, "applies only to a managed service", hint))
 		case isOption:
 			options = append(options, p)
-		case !notation.IsKey(p.Key) && !names.HasTopic(p.Key) && notation.Nearest(p.Key) != core.NearestKey(strings.ToLower(p.Key)):
-			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
+		case !notation.IsKey(p.Target()) && p.Topic == "" && notation.Nearest(p.Target()) != core.NearestKey(strings.ToLower(p.Target())):
+			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Target()))))
 		default:
 			c.Typed = append(c.Typed, p)
 		}
@@ -77,7 +77,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if c.Service.used = inventory.ServiceOptions; defaults {
 		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
 	}
-	m := s.mergeOrTake(without(c.Typed, func(p core.Pair) bool { return slices.Contains(open, p.Key) }), o)
+	m := s.mergeOrTake(without(c.Typed, func(p conf.Edit) bool { return slices.Contains(open, p.Target()) }), o)
 	c.Service.running = s.todayOn(c.Service.Offer, nil)
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems
@@ -87,7 +87,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	}
 	c.Description, c.Warnings, c.Unused = m.Description, append(warnings, c.Service.warnings...), m.Unused
 	cluster.SetUnits(c.Description, s.Units)
-	if offer := c.Service.Offer; offer != nil && !offer.Fills && !names.HasKey(c.Typed, "volumes") {
+	if offer := c.Service.Offer; offer != nil && !offer.Fills && !c.Typed.Has("volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
 	if s.Input.DiskUsed() != "" { // that includes the service's own space
@@ -127,7 +127,7 @@ func (c *Cluster) ShareStorage() {
 	svc := &c.Service
 	svc.useOwnSpace(c.source, c.Description)
 	switch {
-	case svc.Limits.Scope == provider.InstanceStorage && names.HasKey(c.Typed, "disk") && len(c.Description.Brokers) > 0:
+	case svc.Limits.Scope == provider.InstanceStorage && c.Typed.Has("disk") && len(c.Description.Brokers) > 0:
 		brokers := cluster.BrokersOf(c.Description)
 		c.Description.Brokers = brokers.WithDisk(brokers.Disk() / units.Bytes(len(c.Description.Brokers))).Brokers
 		c.Warnings = append(c.Warnings, fmt.Sprintf("at %s, disk is the storage of the whole instance; the brokers share it equally", svc.Offer.Name))
@@ -156,12 +156,12 @@ func ArgumentText(p *units.FieldError) string {
 }
 
 // Invalid returns the problem of a setting.
-func Invalid(p core.Pair, problem, hint string) error {
-	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Key}
+func Invalid(p conf.Edit, problem, hint string) error {
+	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Target()}
 }
 
-func invalid(p core.Pair, problem, hint string) *units.FieldError {
-	return &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint}
+func invalid(p conf.Edit, problem, hint string) *units.FieldError {
+	return &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint}
 }
 
 // InputError returns a problem that concerns a key as a whole.

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -49,9 +50,9 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 // The change itself has the counts and the throughput.
 func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
 	for _, p := range slices.Concat(without(s.Input.Settings, isTopicSetting), s.Input.forAll) {
-		_, _, known := core.SettingOf(p.Key)
-		if known && !cluster.OwnKey(p.Key) && !keyset.Measurement.Has(p.Key) && p.Key != "seed" {
-			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
+		_, _, known := core.SettingOf(p.Target())
+		if known && !cluster.OwnKey(p.Target()) && !keyset.Measurement.Has(p.Target()) && !p.SetsUnnamed(conf.Seed) {
+			_ = t.Set(p.Target(), p.Value) // the other topics report an invalid one
 		}
 	}
 	if offer := s.Offer(); offer != nil && hasDefaults {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
@@ -74,10 +74,10 @@ func (in *Input) scannedAt() (none calendar.Day) {
 }
 
 // typedDates returns the settings that were typed as a date.
-func (in *Input) typedDates() (settings []core.Pair) {
+func (in *Input) typedDates() (settings conf.Edits) {
 	add := func(key string, day calendar.Day) {
 		if !day.IsZero() {
-			settings = append(settings, core.Pair{Key: key, Value: calendar.Text(day)})
+			settings = append(settings, conf.ReadEdit(key, calendar.Text(day)))
 		}
 	}
 	if in.starts != nil {
@@ -89,12 +89,12 @@ func (in *Input) typedDates() (settings []core.Pair) {
 }
 
 // Schedule returns the start of a load and the end of a cut as they were typed: a date stays a date.
-func (c *Change) Schedule() (settings []core.Pair) {
+func (c *Change) Schedule() (settings conf.Edits) {
 	if c.starts != nil {
-		settings = append(settings, core.Pair{Key: cluster.InKey, Value: c.starts.text()})
+		settings = append(settings, conf.Edit{Key: cluster.InKey, Value: c.starts.text()})
 	}
 	if c.restore.ends() {
-		settings = append(settings, core.Pair{Key: cluster.RestoreKey, Value: c.restore.text()})
+		settings = append(settings, conf.Edit{Key: cluster.RestoreKey, Value: c.restore.text()})
 	}
 	return settings
 }
@@ -109,7 +109,7 @@ func (r *reader) withoutDayOfFigures(d planfile.Document) planfile.Document {
 		return d
 	}
 	if calendar.Parse(day).IsZero() {
-		problem := invalid(core.Pair{Key: planfile.DayKey, Value: day}, "is not a date", "use the day on which today's figures were entered, as YYYY-MM-DD")
+		problem := invalid(conf.Edit{Key: planfile.DayKey, Value: day}, "is not a date", "use the day on which today's figures were entered, as YYYY-MM-DD")
 		r.in.reject(problem)
 	} else if r.in.DayOfFigures == "" {
 		r.in.DayOfFigures = day
@@ -122,7 +122,7 @@ func (r *reader) withoutDayOfFigures(d planfile.Document) planfile.Document {
 }
 
 // rejectPlainNumber returns the problem of a typed time without a unit, or nil. It would be milliseconds, but is meant as days or as a date.
-func rejectPlainNumber(p core.Pair) *units.FieldError {
+func rejectPlainNumber(p conf.Edit) *units.FieldError {
 	if !onlyDigits.MatchString(p.Value) || strings.Trim(p.Value, "0 ") == "" {
 		return nil
 	}
@@ -136,15 +136,15 @@ func isHorizon(key string) bool {
 }
 
 // isDatedHorizon reports whether a setting is a horizon that is meant as a date, in any spelling.
-func (r *reader) isDatedHorizon(p core.Pair) bool {
+func (r *reader) isDatedHorizon(p conf.Edit) bool {
 	mayBeDate := strings.ContainsAny(p.Value, "0123456789") && len(p.Value) >= len("1.1.27") // most values need no further test
-	return mayBeDate && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
+	return mayBeDate && isHorizon(p.Target()) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
 }
 
 // withHorizonInDays turns the date of a horizon into the time until then.
-func (r *reader) withHorizonInDays(settings []core.Pair) []core.Pair {
+func (r *reader) withHorizonInDays(settings conf.Edits) conf.Edits {
 	for i, p := range slices.Backward(settings) {
-		if p.Key != horizonKey || !r.isDatedHorizon(p) {
+		if !p.SetsUnnamed(conf.Horizon) || !r.isDatedHorizon(p) {
 			continue
 		}
 		date := calendar.Parse(p.Value)
@@ -176,7 +176,7 @@ func (in *Input) forgetHorizonDate() {
 func inDays(t units.Millis) string { return fmt.Sprintf("%dd", int64(t/units.Day)) } //text:no
 
 // checkDate returns the problem that any setting with a date can have, or nil. Stored input still opens after its date.
-func (in *Input) checkDate(p core.Pair) *units.FieldError {
+func (in *Input) checkDate(p conf.Edit) *units.FieldError {
 	c, date := in.Calendar(), calendar.Parse(p.Value)
 	switch {
 	case in.InBlock && in.DayOfFigures == "":
@@ -194,7 +194,7 @@ func (in *Input) checkDate(p core.Pair) *units.FieldError {
 // scheduleProblems returns the problems of the dates in [Change.Schedule].
 func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 	for _, p := range in.typedDates() {
-		if p.Key == horizonKey {
+		if p.SetsUnnamed(conf.Horizon) {
 			continue
 		}
 		c := in.Calendar()
@@ -203,11 +203,11 @@ func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 		case problem != nil:
 			problems = append(problems, problem)
 		case problems != nil: // the restore counts from the start
-		case p.Key == cluster.InKey && days > usage.LongestFill:
+		case p.Target() == cluster.InKey && days > usage.LongestFill:
 			problems = append(problems, invalid(p, "is not a date within the next 10 years", "use an earlier date"))
-		case p.Key == cluster.RestoreKey && days <= starts:
+		case p.Target() == cluster.RestoreKey && days <= starts:
 			problems = append(problems, invalid(p, fmt.Sprintf("is not after the cut, which starts on %s", c.DayAfter(starts)), "use a later date, or auto"))
-		case p.Key == cluster.RestoreKey && days-starts > cluster.PlannedTime:
+		case p.Target() == cluster.RestoreKey && days-starts > cluster.PlannedTime:
 			problems = append(problems, invalid(p, fmt.Sprintf("is over 1 year after the cut, which starts on %s", c.DayAfter(starts)), "use an earlier date, or auto"))
 		}
 	}
@@ -226,9 +226,9 @@ func (r *reader) warnOfAge() {
 	for _, p := range r.in.typedDates() {
 		switch {
 		case !calendar.Parse(p.Value).Before(c.Today) || r.in.checkDate(p) != nil:
-		case p.Key == cluster.InKey:
+		case p.Target() == cluster.InKey:
 			r.in.warn("the start of the load, %s, has passed", p.Value)
-		case p.Key == cluster.RestoreKey:
+		case p.Target() == cluster.RestoreKey:
 			r.in.warn("the day of the restore, %s, has passed", p.Value)
 		default:
 			r.in.warn("the end of the time to plan for, %s, has passed", p.Value)

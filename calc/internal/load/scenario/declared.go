@@ -3,8 +3,8 @@ package scenario
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/parse/extract"
@@ -109,8 +109,8 @@ func (s *Scenario) onlyConfigures(extracts []inventory.Source) bool {
 // gapsOnceCompleted returns the gaps that remain when the user has entered what such files need not have: the throughputs, and the brokers,
 // the disks and the topics if they show none. A topic without a throughput lacks nothing else.
 func (s *Scenario) gapsOnceCompleted(shown Link) []gap.Gap {
-	entered := link.Pairs{{Key: "brokers", Value: someBrokers}, {Key: "disk", Value: "1TB"}}
-	entered = without(entered, func(p core.Pair) bool { return shown.Shared.Get(p.Key) != "" || names.HasKey(s.Input.Settings, p.Key) })
+	entered := conf.Edits{conf.Brokers.ToText(someBrokers), conf.Disk.ToText("1TB")}
+	entered = without(entered, func(p conf.Edit) bool { return shown.Shared.Get(p.Key) != "" || s.Input.Settings.Has(p.Key) })
 	if !s.Input.Inventory.Measures() {
 		entered = entered.With("topic.produce", "1MB/s")
 	}

@@ -3,8 +3,8 @@ package scenario
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -19,25 +19,25 @@ import (
 
 // findTotal returns the setting with that total, and the cluster without it. Otherwise it returns no setting, and the whole cluster. name is
 // that of the remainder.
-func (s *Scenario) findTotal(name string) (total core.Pair, _ *cluster.Merged) {
+func (s *Scenario) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
 	in := &s.Input
-	loads := without(slices.Concat(in.Settings, in.forAll), func(p core.Pair) bool {
-		isLoad := notation.IsLoad(p) || keyset.OwnRates.Has(names.WithoutTopic(p.Key))
-		return !isLoad || names.HasTopic(p.Key) && names.TopicOf(p.Key) != name
+	loads := without(slices.Concat(in.Settings, in.forAll), func(p conf.Edit) bool {
+		isLoad := notation.IsLoad(p) || keyset.OwnRates.Has(p.Key)
+		return !isLoad || p.Topic != "" && p.Topic != name
 	})
 	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || s.usedScope() == provider.ReservedStorage {
 		return total, s.mergeAll(false)
 	}
 	// In a link or a plan, topic.produce has always been the default of each topic.
 	isOfEach := in.Document != nil || in.link != nil || in.words.equalTopics > 0 || in.selectsOwnSettings()
-	if isOfEach && loads[0].Key != cluster.TotalKey {
+	if isOfEach && loads[0].Target() != cluster.TotalKey {
 		return total, s.mergeAll(false)
 	}
 	bare := *s
-	bare.Input.Settings = without(in.Settings, func(p core.Pair) bool { return p == loads[0] })
+	bare.Input.Settings = without(in.Settings, func(p conf.Edit) bool { return p == loads[0] })
 	merged := bare.mergeAll(false)
 	named := cluster.BesideDiskUsage(merged.Description, name)
-	if len(named.Topics) == 0 && loads[0].Key != cluster.TotalKey || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
+	if len(named.Topics) == 0 && loads[0].Target() != cluster.TotalKey || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
 		return total, s.mergeAll(false)
 	}
 	return loads[0], merged
@@ -47,14 +47,14 @@ func (s *Scenario) findTotal(name string) (total core.Pair, _ *cluster.Merged) {
 func (in *Input) selectsOwnSettings() bool { return in.Selected != "" && !in.SharesSettings }
 
 // totalIn returns the bytes of a throughput without a name, in any notation. It is 0 for any other setting.
-func totalIn(p core.Pair) measured.PerDay {
-	if names.HasTopic(p.Key) {
+func totalIn(p conf.Edit) measured.PerDay {
+	if p.Topic != "" {
 		return 0
 	}
-	if r, err := notation.Read(p.Key, p.Value); err == nil {
-		p = r.Pair
+	if r, err := notation.Read(p.Target(), p.Value); err == nil {
+		p = conf.Edit{Key: r.Key, Value: r.Value}
 	}
-	if p.Key != "topic.produce" && p.Key != cluster.TotalKey {
+	if !p.SetsUnnamed(conf.TopicProduce) && p.Target() != cluster.TotalKey {
 		return 0
 	}
 	rate, err := cluster.ParseTotal(p.Value)
@@ -65,11 +65,11 @@ func totalIn(p core.Pair) measured.PerDay {
 }
 
 // asTotal returns [diskUsage.total] under the key that no topic inherits.
-func (u diskUsage) asTotal() core.Pair { return core.Pair{Key: cluster.TotalKey, Value: u.total.Value} }
+func (u diskUsage) asTotal() conf.Edit { return conf.Edit{Key: cluster.TotalKey, Value: u.total.Value} }
 
 // nameTotal gives the total that key. Without a remainder, it describes no topic of its own.
 func (in *Input) nameTotal() {
-	if in.used.total.Key == "" {
+	if in.used.total.Target() == "" {
 		return
 	}
 	in.Settings = replaced(in.Settings, in.used.total, in.used.asTotal())
@@ -79,7 +79,7 @@ func (in *Input) nameTotal() {
 }
 
 // replaced returns some settings with another one in the place of one of them.
-func replaced(settings []core.Pair, old, now core.Pair) []core.Pair {
+func replaced(settings conf.Edits, old, now conf.Edit) conf.Edits {
 	if i := slices.Index(settings, old); i >= 0 {
 		return slices.Replace(slices.Clone(settings), i, i+1, now)
 	}
@@ -87,8 +87,8 @@ func replaced(settings []core.Pair, old, now core.Pair) []core.Pair {
 }
 
 // changesTotal reports whether a setting of a change gives the total of the account another value.
-func (in *Input) changesTotal(p core.Pair) bool {
-	return in.used.Account.Total > 0 && (p.Key == cluster.TotalKey || !in.selectsOwnSettings()) && totalIn(p) > 0
+func (in *Input) changesTotal(p conf.Edit) bool {
+	return in.used.Account.Total > 0 && (p.Target() == cluster.TotalKey || !in.selectsOwnSettings()) && totalIn(p) > 0
 }
 
 // factorOf returns the multiple of one throughput that another is.
@@ -98,14 +98,14 @@ func factorOf(rate, today measured.PerDay) string {
 
 // WithTotalsNamed returns the typed settings of the scenario and of a change in the form that keeps their meaning in a plan. A total has
 // [cluster.TotalKey] there, and a change of it is a factor.
-func (s *Scenario) WithTotalsNamed(typed, changes []core.Pair) (_, _ []core.Pair) {
+func (s *Scenario) WithTotalsNamed(typed, changes conf.Edits) (_, _ conf.Edits) {
 	if s.Input.used.Account.Total == 0 {
 		return typed, changes
 	}
-	typed = append(without(typed, func(p core.Pair) bool { return totalIn(p) > 0 }), s.Input.used.asTotal())
+	typed = append(without(typed, func(p conf.Edit) bool { return totalIn(p) > 0 }), s.Input.used.asTotal())
 	if !slices.ContainsFunc(changes, s.Input.changesTotal) {
 		return typed, changes
 	}
 	f := s.With(nil, changes).Input.factors[""]
-	return typed, append(without(changes, s.Input.changesTotal), core.Pair{Key: names.Throughput, Value: notation.FactorText(f.Num, f.Den)})
+	return typed, append(without(changes, s.Input.changesTotal), conf.Edit{Key: names.Throughput, Value: notation.FactorText(f.Num, f.Den)})
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
@@ -16,7 +16,7 @@ import (
 
 // editsOf separates the settings that would place existing replicas anew, and returns them as edits. Invalid ones stay settings,
 // so that they are reported.
-func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []core.Pair) {
+func (s *Scenario) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.Edits) {
 	if !s.KeepsReplicas() {
 		return edits, settings
 	}
@@ -28,10 +28,10 @@ func (s *Scenario) editsOf(settings []core.Pair) (edits cluster.Edits, rest []co
 		}
 	}
 	for _, p := range settings {
-		topic, key, isNamed := names.CutTopic(p.Key)
+		topic, key, isNamed := p.Topic, p.Key, p.Topic != ""
 		count, counts := countOf(p.Value), edits.Counts[topic]
 		switch {
-		case count > 0 && p.Key == "log.dirs" && count <= cluster.MaxCountedDirs:
+		case count > 0 && p.Target() == "log.dirs" && count <= cluster.MaxCountedDirs:
 			edits.Dirs = count
 		case count > 0 && isNamed && today[topic].Get(key) != "" && key == "partitions":
 			edits.Counts[topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
@@ -82,7 +82,7 @@ func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	}
 	for _, t := range d.Topics {
 		isRow := slices.ContainsFunc(s.Input.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !names.HasKey(s.Input.arguments, t.Name+":"+key) {
+		if !isRow && cluster.IsUserTopic(&t) && !s.Input.arguments.Has(t.Name+":"+key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}

@@ -2,6 +2,10 @@ package scenario
 
 import (
 	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -10,8 +14,6 @@ import (
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
-	"slices"
-	"strconv"
 )
 
 // This file tells an export whether a change needs a reassignment, and what that starts from. Nothing is simulated.
@@ -107,7 +109,7 @@ type MinInSync struct {
 
 // MinInSyncOf returns what the files show of a topic's min.insync.replicas. read may be nil. stated are the settings that describe today's
 // cluster. They may correct an outdated file, so the higher value counts.
-func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated []core.Pair) MinInSync {
+func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.Edits) MinInSync {
 	const key = "min.insync.replicas"
 	count := func(text string) int {
 		n, _ := strconv.Atoi(text) // 0 if it is not set

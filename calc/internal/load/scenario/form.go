@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -192,7 +193,7 @@ func (f *form) partition(at field) placement.Partition {
 	return p
 }
 
-func (f *form) settings(at field) []core.Pair {
+func (f *form) settings(at field) conf.Edits {
 	pairs := link.WordPairs(at.text)
 	for _, p := range pairs {
 		if cluster.OwnKey(p.Key) {
@@ -200,7 +201,7 @@ func (f *form) settings(at field) []core.Pair {
 		}
 		f.check(at, new(core.Input).Set(p.Key, p.Value))
 	}
-	return pairs
+	return pairs.Edits()
 }
 
 // perBroker repeats a step that adds a log directory to all brokers, for those that the earlier steps leave.

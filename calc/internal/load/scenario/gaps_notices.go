@@ -24,7 +24,7 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		if !p.concerns(n) || s.settles(n) || !p.Observes && s.isPlannedChange(n) {
 			continue
 		}
-		if n.Effect == kafkaconf.NoPools && names.HasKey(s.Input.Settings, "brokers") {
+		if n.Effect == kafkaconf.NoPools && s.Input.Settings.Has("brokers") {
 			n.Effect = kafkaconf.NoCapacity
 		}
 		g := gapOf(n)
@@ -80,8 +80,8 @@ var observed = []kafkaconf.Kind{kafkaconf.Unused, kafkaconf.PartialBroker, kafka
 
 // settles reports whether the user's settings supply what a notice says is missing.
 func (s *Scenario) settles(n inventory.Notice) bool {
-	disk := names.HasKey(s.Input.Settings, "disk")
-	brokers := names.HasKey(s.Input.Settings, "brokers")
+	disk := s.Input.Settings.Has("disk")
+	brokers := s.Input.Settings.Has("brokers")
 	switch n.Effect {
 	case kafkaconf.NoCapacity:
 		return disk
@@ -106,7 +106,7 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
 		row, _, _ := core.SettingOf(names.WithoutTopic(key))
-		return names.HasKey(s.Input.Settings, key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		return s.Input.Settings.Has(key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
@@ -114,7 +114,7 @@ func (s *Scenario) openKeys(n inventory.Notice) []string {
 func (s *Scenario) isSetForEachRow(file, key string) bool {
 	return s.Given(key) != nil && !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !names.HasKey(s.Input.Settings, t.Name+":"+key)
+		return t.File == file && value == "" && !s.Input.Settings.Has(t.Name+":"+key)
 	})
 }
 

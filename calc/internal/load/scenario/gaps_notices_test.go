@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -20,7 +20,7 @@ func withSettings(settings string) *Scenario {
 	var in Request
 	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, conf.ReadEdit(key, value))
 	}
 	return Load(in)
 }

@@ -3,8 +3,8 @@ package scenario
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -29,7 +29,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	}
 	used := map[string]bool{}
 	for _, p := range s.Input.Settings {
-		name, key, scoped := names.CutTopic(p.Key)
+		name, key, scoped := p.Topic, p.Key, p.Topic != ""
 		if row, _, known := core.SettingOf(key); !known || isLimited(offer, row.Key) {
 			continue
 		}
@@ -55,7 +55,7 @@ func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
 		return in
 	}
 	for _, p := range slices.Concat(o.Description.Settings, t.Settings, s.Input.Settings) {
-		if p.Key == "role" || p.Key == t.Name+":role" {
+		if p.SetsUnnamed(conf.Role) || p.Target() == t.Name+":role" {
 			_ = in.Set("role", p.Value) // core.NewScenario reports an invalid one
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -40,8 +40,8 @@ type Input struct {
 
 	// Document is the resolved plan that the input was made from. It may be nil.
 	Document    *planfile.Document
-	arguments   []core.Pair    // the settings that override Document
-	forAll      []core.Pair    // the topic settings that Document and the arguments have for all topics
+	arguments   conf.Edits     // the settings that override Document
+	forAll      conf.Edits     // the topic settings that Document and the arguments have for all topics
 	namesTopics bool           // the settings of Document's only topic have its name
 	plan        *plannedChange // nil unless Document starts from a running cluster
 
@@ -57,11 +57,11 @@ type Change struct {
 	// FilesChangeNoSize reports that the files of a comparison's new side differ from today's only in what does not affect any size.
 	FilesChangeNoSize bool
 
-	changes   []core.Pair // the settings that [Scenario.With] has added last
-	spared    []core.Pair // the settings that [Scenario.SparingTopics] has added
-	added     []string    // the new topics among all changes
-	newRows   []string    // the topics that a plan adds, once it is compared
-	loadSizes []core.Pair // see [Change.SizeOfLoad]
+	changes   conf.Edits // the settings that [Scenario.With] has added last
+	spared    conf.Edits // the settings that [Scenario.SparingTopics] has added
+	added     []string   // the new topics among all changes
+	newRows   []string   // the topics that a plan adds, once it is compared
+	loadSizes conf.Edits // see [Change.SizeOfLoad]
 	dirs      changedDirs
 
 	factors map[string]cluster.Factor // the multiples of today's throughput, by topic, and for all under ""
@@ -137,7 +137,7 @@ func (in *Input) readFiles() {
 func (in *Input) dropReplacedSettings() {
 	all, last := in.Settings, make(map[string]int, len(in.Settings))
 	for i, p := range all {
-		key := KafkaKey(p.Key)
+		key := KafkaKey(p.Target())
 		if k, repeated := last[key]; repeated && all[k].Value != p.Value && IsStorageKey(key) && key != cluster.RemoveBrokerKey {
 			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, all[k].Value))
 		}
@@ -145,12 +145,12 @@ func (in *Input) dropReplacedSettings() {
 	}
 	in.Settings = nil
 	for i, p := range all {
-		if key := KafkaKey(p.Key); key == "" {
+		if key := KafkaKey(p.Target()); key == "" {
 			in.Problems = append(slices.Clip(in.Problems), &units.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
 		} else if key == cluster.AddDirKey {
 			in.AddDir = cmp.Or(p.Value, " ") // an empty value is invalid
 		} else if last[key] == i {
-			in.Settings = append(in.Settings, core.Pair{Key: key, Value: p.Value})
+			in.Settings = append(in.Settings, conf.ReadEdit(key, p.Value))
 		}
 	}
 }

@@ -3,8 +3,7 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
@@ -27,11 +26,11 @@ type changedDirs struct {
 }
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
-func (r *reader) noteChangedDirs(files []cluster.File, settings []core.Pair) {
-	if len(files) > 0 || names.HasKey(settings, "log.dirs", "volumes") {
+func (r *reader) noteChangedDirs(files []cluster.File, settings conf.Edits) {
+	if len(files) > 0 || settings.Has("log.dirs", "volumes") {
 		r.in.dirs = changedDirs{from: r.baseline}
 	}
-	if names.HasKey(settings, "disk") {
+	if settings.Has("disk") {
 		r.in.dirs = changedDirs{from: r.in.dirs.from, isChange: r.in.dirs.isChange, givesSize: true}
 	}
 }
@@ -45,7 +44,7 @@ func (in *Input) notePlannedDirs(baseline *Scenario) {
 	disk := now.Get("disk")
 	isTodays := disk == old.Get("disk") || disk == in.plan.before.Cluster.Get("disk") // the latter is as typed, such as 3x1TB
 	in.dirs.from = baseline
-	in.dirs.givesSize = in.dirs.givesSize || !isTodays || planfile.DiskSizes(disk) != nil || names.HasKey(in.arguments, "disk")
+	in.dirs.givesSize = in.dirs.givesSize || !isTodays || planfile.DiskSizes(disk) != nil || in.arguments.Has("disk")
 }
 
 // KeepingDisks returns the scenario as a change of running brokers: each disk keeps its size, unless the change gives one.
@@ -59,7 +58,7 @@ func (s *Scenario) KeepingDisks() *Scenario {
 		in.Settings = s.withOneDirCount(before)
 	})
 	offer := s.Offer()
-	joinsDirs := offer != nil && !offer.Fills && !names.HasKey(changed.Input.Settings, "volumes") // a managed broker has one disk
+	joinsDirs := offer != nil && !offer.Fills && !changed.Input.Settings.Has("volumes") // a managed broker has one disk
 	if s.Input.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
 		return changed
 	}
@@ -78,14 +77,14 @@ func (s *Scenario) KeepingDisks() *Scenario {
 }
 
 // withOneDirCount returns the settings without today's log.dirs or volumes, if the change has another count under the other key.
-func (s *Scenario) withOneDirCount(before *Scenario) []core.Pair {
-	all := link.Pairs(s.Input.Settings)
-	count := func(key string) int { return planfile.Document{Cluster: all.Only(key)}.DisksPerBroker() }
-	unchanged := without(all.Only("log.dirs", "volumes"), func(p core.Pair) bool { return !slices.Contains(before.Input.Settings, p) })
+func (s *Scenario) withOneDirCount(before *Scenario) conf.Edits {
+	all := s.Input.Settings
+	count := func(key string) int { return planfile.Document{Cluster: link.PairsOf(all.Only(key))}.DisksPerBroker() }
+	unchanged := without(all.Only("log.dirs", "volumes"), func(p conf.Edit) bool { return !slices.Contains(before.Input.Settings, p) })
 	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
 		return all
 	}
-	return all.Without(unchanged[0].Key)
+	return all.Without(unchanged[0].Target())
 }
 
 // addsFileWithSizes reports whether a file of the change has disk sizes, as a manifest does.

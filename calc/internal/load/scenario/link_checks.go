@@ -22,7 +22,7 @@ func (c *ServiceCheck) setLinkOptions(l *linkInput) {
 	if named := l.options.Get(link.Service); service == nil || named != "" && named != service.ID {
 		options = options.Without(link.Plan)
 	}
-	for _, p := range options {
+	for _, p := range options.Edits() {
 		c.set(p, false)
 	}
 }
@@ -84,7 +84,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {
 		case "":
 		case core.MetadataTopicName:
-			c.Own = append(c.Own, settings...)
+			c.Own = append(c.Own, settings.Edits()...)
 		default:
 			others = append(others, core.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), l.options)})
 		}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -20,9 +20,9 @@ import (
 // This file has the measured sizes of a scenario, and the segments that the output of ls shows.
 
 // setsSize reports whether some settings contain a measured size.
-func setsSize(settings []core.Pair) bool {
-	return slices.ContainsFunc(settings, func(p core.Pair) bool {
-		return keyset.Measurement.Has(names.WithoutTopic(p.Key)) || p.Key == UsedKey
+func setsSize(settings conf.Edits) bool {
+	return slices.ContainsFunc(settings, func(p conf.Edit) bool {
+		return keyset.Measurement.Has(p.Key) || p.Target() == UsedKey
 	})
 }
 
@@ -75,7 +75,7 @@ func (t *Topic) HasThroughput() bool { return t.Input.HasThroughput() }
 func (t *Topic) Written() core.Input {
 	in := t.Input
 	if t.Measured.Applies() {
-		if in.Reset("topic.produce"); !names.HasKey(t.typed, "skew") {
+		if in.Reset("topic.produce"); !t.typed.Has("skew") {
 			in.Reset("skew")
 		}
 	}
@@ -85,7 +85,7 @@ func (t *Topic) Written() core.Input {
 // Specifies reports whether a setting is meant for this topic: the user has set it or a synonym, or a file sets the topic's own key.
 func (t *Topic) Specifies(key string) bool {
 	_, own := t.written.Given(key)
-	return own || slices.ContainsFunc(t.typed, func(p core.Pair) bool {
+	return own || slices.ContainsFunc(t.typed, func(p conf.Edit) bool {
 		row, _, _ := core.SettingOf(p.Key)
 		return row.Key == key
 	})
@@ -124,7 +124,7 @@ func (s *Scenario) readBareListing() *estimate.Cluster {
 }
 
 // withListedSize returns some settings, preceded by the size and the age of a bare listing unless they have their own.
-func (s *Scenario) withListedSize(settings []core.Pair) (_ []core.Pair, isUsed bool) {
+func (s *Scenario) withListedSize(settings conf.Edits) (_ conf.Edits, isUsed bool) {
 	c := s.bareListing()
 	if c == nil || s.Given("topic.size", "partition.size") != nil {
 		return settings, false
@@ -133,9 +133,9 @@ func (s *Scenario) withListedSize(settings []core.Pair) (_ []core.Pair, isUsed b
 	for _, log := range logsOf(&c.Topics[0]) {
 		size = max(size, log.Bytes)
 	}
-	listed := []core.Pair{{Key: "partition.size", Value: max(size, 1).ShortText()}}
+	listed := conf.Edits{conf.PartitionSize.ToText(max(size, 1).ShortText())}
 	if oldest := c.Estimates[0].Oldest; oldest != nil && oldest.Low >= units.Minute && s.Given("oldest.record") == nil {
-		listed = append(listed, core.Pair{Key: "oldest.record", Value: (oldest.Low / units.Minute * units.Minute).Text()})
+		listed = append(listed, conf.OldestRecord.To(oldest.Low/units.Minute*units.Minute))
 	}
 	return append(listed, settings...), true
 }

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -28,11 +28,11 @@ func (s *Scenario) inputOfAll(oneTopic bool) (cluster.Input, cluster.Options) {
 	if !oneTopic || !s.Input.KafkaDefaults {
 		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
 	}
-	return s.inputOf(without(s.Input.Settings, func(p core.Pair) bool { return isServiceOption(p.Key) }), o)
+	return s.inputOf(without(s.Input.Settings, func(p conf.Edit) bool { return isServiceOption(p.Target()) }), o)
 }
 
 // mergeOrTake is [Scenario.merge] for settings without the goals. It takes the result of [Scenario.mergeAll] if that has the same arguments.
-func (s *Scenario) mergeOrTake(settings []core.Pair, o cluster.Options) *cluster.Merged {
+func (s *Scenario) mergeOrTake(settings conf.Edits, o cluster.Options) *cluster.Merged {
 	hasService := s.Input.ServiceID != "" || s.Input.Inventory.Service != ""
 	if !hasService && reflect.ValueOf(o).IsZero() && slices.Equal(settings, withoutGoals(s.Input.Settings)) {
 		return s.mergeAll(false)

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -14,10 +14,10 @@ import (
 const metadataScope = core.MetadataTopicName + ":"
 
 // MetadataSettings returns the configs that the user has specified for __remote_log_metadata, without its name.
-func (s *Scenario) MetadataSettings() (own link.Pairs) {
+func (s *Scenario) MetadataSettings() (own conf.Edits) {
 	for _, p := range s.Input.Settings {
-		if key, named := strings.CutPrefix(p.Key, metadataScope); named {
-			own = own.With(key, p.Value)
+		if p.Topic == core.MetadataTopicName {
+			own = own.With(p.Key, p.Value)
 		}
 	}
 	if s.Input.link == nil {
@@ -25,7 +25,7 @@ func (s *Scenario) MetadataSettings() (own link.Pairs) {
 	}
 	for _, row := range link.TieredList.Parse(s.Input.link.options.Get(link.TieredTopics)) {
 		if strings.TrimSpace(row[link.NameColumn]) == core.MetadataTopicName {
-			own = link.Override(own, link.TieredList.Settings(row))
+			own = link.Override(link.PairsOf(own), link.TieredList.Settings(row)).Edits()
 		}
 	}
 	return own.Only("retention.ms", "retention.bytes", "cleanup.policy") // a row has further columns
@@ -37,10 +37,10 @@ func (s *Scenario) hasMetadataProperty() bool {
 		return s.Input.link.options.Lists(link.Inherited, effect.MetadataRetention)
 	}
 	isProperty := func(b inventory.Setting) bool { return b.Key == effect.MetadataRetention }
-	return !names.HasKey(s.Input.Settings, effect.MetadataRetention) && slices.ContainsFunc(s.Input.Inventory.Broker, isProperty)
+	return !s.Input.Settings.Has(effect.MetadataRetention) && slices.ContainsFunc(s.Input.Inventory.Broker, isProperty)
 }
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.
 func WithoutMetadataSettings(in *Input) {
-	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p core.Pair) bool { return strings.HasPrefix(p.Key, metadataScope) })
+	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p conf.Edit) bool { return strings.HasPrefix(p.Target(), metadataScope) })
 }

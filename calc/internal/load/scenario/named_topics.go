@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -20,7 +21,7 @@ type typedTopics struct {
 	// hasUnnamed reports that the settings without a name describe a topic too, as partitions=5 does beside new:partitions=1.
 	hasUnnamed bool
 	// inferredFrom is not nil if that topic has no quantity of its own. It exists because no named topic uses these settings.
-	inferredFrom []core.Pair
+	inferredFrom conf.Edits
 	files        int // how many the input had; none of them lists topics
 }
 
@@ -34,16 +35,16 @@ func (t typedTopics) all() []string {
 
 // createNamedTopics adds a topic for each name in the settings, unless other input lists the topics. An unknown name is then more
 // likely a misspelling, and the merge reports it.
-func (r *reader) createNamedTopics(settings []core.Pair) {
+func (r *reader) createNamedTopics(settings conf.Edits) {
 	isListed := r.in.Document != nil || r.in.link != nil || r.in.Defaults != nil || int64(len(r.in.Topics)) > r.in.words.equalTopics
-	if r.baseline != nil || isListed || r.in.filesMayHaveTopics() || names.HasKey(settings, "topic.name") {
+	if r.baseline != nil || isListed || r.in.filesMayHaveTopics() || settings.Has("topic.name") {
 		return
 	}
 	topicNames := without(namesIn(settings), func(name string) bool {
 		return slices.Contains(r.in.Topics, name) || cluster.ResemblesInternal(name)
 	})
 	existing := without(topicNames, func(name string) bool { // the merge creates the others after the log directory is added
-		return names.HasKey(settings, cluster.AddDirKey) && names.HasKey(settings, name+":partitions")
+		return settings.Has(cluster.AddDirKey) && settings.Has(name+":partitions")
 	})
 	if len(existing) == 0 {
 		return
@@ -71,22 +72,22 @@ func (in *Input) filesMayHaveTopics() bool {
 // addUnnamed decides whether the settings without a name describe a topic of their own. They do if every named topic overrides one of
 // them: "retention=90d audit:retention=7d" means 90 days, except for audit. But if only named topics have data, they are the whole
 // cluster, and the default is unused. An exported change has only the topics that it names.
-func (t *typedTopics) addUnnamed(settings []core.Pair, topicNames []string, isChange bool) {
+func (t *typedTopics) addUnnamed(settings conf.Edits, topicNames []string, isChange bool) {
 	var hasData, namedHaveData, hasSizeLimit bool
 	for _, p := range settings {
-		isNamed := names.HasTopic(p.Key)
+		isNamed := p.Topic != ""
 		hasData = hasData || !isNamed && notation.IsLoad(p)
 		namedHaveData = namedHaveData || isNamed && notation.IsLoad(p)
-		hasSizeLimit = hasSizeLimit || p.Key == "retention.bytes"
+		hasSizeLimit = hasSizeLimit || p.SetsUnnamed(conf.RetentionBytes)
 	}
 	left := overriddenByAll(settings, topicNames)
 	hasFigure := func(figure string) bool {
-		return slices.ContainsFunc(left, func(p core.Pair) bool { return figureOf(p.Key) == figure })
+		return slices.ContainsFunc(left, func(p conf.Edit) bool { return figureOf(p.Target()) == figure })
 	}
 	switch {
 	case hasFigure("topic.produce"), hasFigure("topic.size"):
 		t.hasUnnamed = true
-	case names.HasKey(left, "partitions") && (hasData || hasSizeLimit || !namedHaveData):
+	case left.Has("partitions") && (hasData || hasSizeLimit || !namedHaveData):
 		t.hasUnnamed = true
 	case left != nil && (hasData || !namedHaveData) && !isChange:
 		t.hasUnnamed, t.inferredFrom = true, left
@@ -94,11 +95,11 @@ func (t *typedTopics) addUnnamed(settings []core.Pair, topicNames []string, isCh
 }
 
 // namesIn returns the valid topic names that some settings start with.
-func namesIn(settings []core.Pair) (topicNames []string) {
+func namesIn(settings conf.Edits) (topicNames []string) {
 	seen := map[string]bool{"was": true} // was:key=value is the state before a change
 	for _, p := range settings {
-		name, _, isNamed := names.CutTopic(p.Key)
-		if isNamed && !seen[name] && !IsDirSize(p.Key) && core.CheckTopicName(name) == nil {
+		name, _, isNamed := p.Topic, p.Key, p.Topic != ""
+		if isNamed && !seen[name] && !IsDirSize(p.Target()) && core.CheckTopicName(name) == nil {
 			seen[name] = true
 			topicNames = append(topicNames, name)
 		}
@@ -107,21 +108,21 @@ func namesIn(settings []core.Pair) (topicNames []string) {
 }
 
 // defaultsFirst moves the settings for one topic behind the others, so that they win wherever they were typed.
-func defaultsFirst(settings []core.Pair) []core.Pair {
-	isNamed := func(p core.Pair) bool { return names.HasTopic(strings.TrimPrefix(p.Key, "was:")) }
-	return append(without(settings, isNamed), without(settings, func(p core.Pair) bool { return !isNamed(p) })...)
+func defaultsFirst(settings conf.Edits) conf.Edits {
+	isNamed := func(p conf.Edit) bool { return names.HasTopic(strings.TrimPrefix(p.Target(), "was:")) }
+	return append(without(settings, isNamed), without(settings, func(p conf.Edit) bool { return !isNamed(p) })...)
 }
 
 // givenTo returns the settings with the name of each topic before those that isMeant selects. A topic's own value stays.
-func givenTo(settings []core.Pair, isMeant func(core.Pair) bool, topics ...string) (named []core.Pair) {
+func givenTo(settings conf.Edits, isMeant func(conf.Edit) bool, topics ...string) (named conf.Edits) {
 	for _, p := range settings {
 		if !isMeant(p) {
 			named = append(named, p)
 			continue
 		}
 		for _, topic := range topics {
-			if key := topic + ":" + p.Key; !names.HasKey(settings, key) {
-				named = append(named, core.Pair{Key: key, Value: p.Value})
+			if key := topic + ":" + p.Target(); !settings.Has(key) {
+				named = append(named, conf.ReadEdit(key, p.Value))
 			}
 		}
 	}
@@ -155,8 +156,8 @@ func (s *Scenario) WithNewTopics() *Scenario {
 		}
 		return s.Edited(func(in *Input) { in.createdLater = names })
 	}
-	hasData := s.Input.Series != nil || slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool {
-		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
+	hasData := s.Input.Series != nil || slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool {
+		return notation.IsLoad(p) || strings.HasSuffix(p.Target(), "retention.bytes")
 	})
 	if !s.Input.typedTopics.hasUnnamed || s.Input.typedTopics.inferredFrom != nil || hasData || s.Input.AddDir != "" || s.Given("survive", "placement") != nil {
 		return s
@@ -167,13 +168,13 @@ func (s *Scenario) WithNewTopics() *Scenario {
 // hasOnlyCounts reports whether the whole input is partitions, replicas, brokers, and log directories without a size.
 func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
-	isOther := func(p core.Pair) bool { return !slices.Contains(counts, names.WithoutTopic(p.Key)) }
+	isOther := func(p conf.Edit) bool { return !slices.Contains(counts, p.Key) }
 	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && s.Input.Document == nil && s.Input.link == nil && s.Input.AddDir == ""
 	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.PathsWithoutSizes() == nil
 }
 
 // InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.
-func (in *Input) InferredFrom() []core.Pair { return in.typedTopics.inferredFrom }
+func (in *Input) InferredFrom() conf.Edits { return in.typedTopics.inferredFrom }
 
 // WithoutInferredTopic returns the scenario without the topic of [Input.InferredFrom], which no export may create.
 func (s *Scenario) WithoutInferredTopic() *Scenario {
@@ -184,7 +185,7 @@ func (s *Scenario) WithoutInferredTopic() *Scenario {
 		in.Topics = without(in.Topics, func(name string) bool { return name == cluster.DefaultTopic })
 		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = false, nil
 		for _, p := range s.Input.typedTopics.inferredFrom {
-			in.warn("%s applies to no exported topic, because each has its own value", p.Key)
+			in.warn("%s applies to no exported topic, because each has its own value", p.Target())
 		}
 	})
 }
@@ -196,7 +197,7 @@ func (s *Scenario) withTypedRetention() *Scenario {
 	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Input.Topics, cluster.DefaultTopic) {
 		return s
 	}
-	left := without(overriddenByAll(s.Input.Settings, s.Input.Topics), func(p core.Pair) bool { return !isRetention(figureOf(p.Key)) })
+	left := without(overriddenByAll(s.Input.Settings, s.Input.Topics), func(p conf.Edit) bool { return !isRetention(figureOf(p.Target())) })
 	if len(left) == 0 {
 		return s
 	}
@@ -206,15 +207,15 @@ func (s *Scenario) withTypedRetention() *Scenario {
 	})
 }
 
-func isTopicSetting(p core.Pair) bool { return link.IsTopicSetting(p.Key) }
+func isTopicSetting(p conf.Edit) bool { return link.IsTopicSetting(p.Target()) }
 
 // mayDescribeNewTopic reports whether the brokers' settings may be those of a new topic, beside some that files only measure. A setting with
 // the name of one of those is about that topic, and a change is about all of them unless the new one has a load.
 func (s *Scenario) mayDescribeNewTopic(measured []cluster.Topic) bool {
-	namesOne := func(p core.Pair) bool {
-		return names.HasTopic(p.Key) && slices.ContainsFunc(measured, func(t cluster.Topic) bool { return t.Name == names.TopicOf(p.Key) })
+	namesOne := func(p conf.Edit) bool {
+		return p.Topic != "" && slices.ContainsFunc(measured, func(t cluster.Topic) bool { return t.Name == p.Topic })
 	}
-	hasLoad := slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool { return !names.HasTopic(p.Key) && notation.IsLoad(p) })
+	hasLoad := slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool { return p.Topic == "" && notation.IsLoad(p) })
 	if hasLoad {
 		return !slices.ContainsFunc(s.Input.changes, namesOne)
 	}

@@ -3,8 +3,7 @@ package scenario
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -34,19 +33,19 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	if delta == nil { // the question reports the problems
 		return n
 	}
-	isOther := func(p core.Pair) bool { return !slices.Contains(keys, figureOf(names.WithoutTopic(p.Key))) }
+	isOther := func(p conf.Edit) bool { return !slices.Contains(keys, figureOf(p.Key)) }
 	// A plan repeats its values for all topics in each row.
-	forAll := without(s.Input.forAll, func(p core.Pair) bool { return isOther(p) || HasValue(s.Input.comparison.scenario.Input.forAll, p) })
+	forAll := without(s.Input.forAll, func(p conf.Edit) bool { return isOther(p) || HasValue(s.Input.comparison.scenario.Input.forAll, p) })
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.Input.changes, s.SettingsSince(s.Input.comparison.scenario)), isOther) {
-		if key := names.WithoutTopic(p.Key); key == p.Key {
+		if key := p.Key; key == p.Target() {
 			forAll = append(forAll, p)
-		} else if !slices.Contains(s.Input.forAll, core.Pair{Key: key, Value: p.Value}) {
-			hasOwn[p.Key[:len(p.Key)-len(key)-1]] = true
+		} else if !slices.Contains(s.Input.forAll, conf.ReadEdit(key, p.Value)) {
+			hasOwn[p.Target()[:len(p.Target())-len(key)-1]] = true
 		}
 	}
 	if len(hasOwn) > 0 { // beside a topic's own value, a repeated one for all topics names no further topic
-		forAll = without(forAll, func(p core.Pair) bool {
+		forAll = without(forAll, func(p conf.Edit) bool {
 			return !slices.ContainsFunc(delta.Topics(), func(t cluster.TopicChange) bool {
 				if hasOwn[t.Name] || !reachesTopic(p, t, target) {
 					return false
@@ -57,7 +56,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	n.ForAll = len(forAll) > 0
 	for _, t := range delta.Topics() {
-		reaches := func(p core.Pair) bool { return reachesTopic(p, t, target) }
+		reaches := func(p conf.Edit) bool { return reachesTopic(p, t, target) }
 		switch {
 		case t.Was == nil && hasOwn[t.Name], t.Was != nil && changesValue(t, target), slices.ContainsFunc(forAll, reaches):
 			n.Set = append(n.Set, t.Name)
@@ -72,12 +71,12 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 }
 
 // reachesTopic reports whether a setting without a name is the value of a topic that a question solves for.
-func reachesTopic(p core.Pair, t cluster.TopicChange, target string) bool {
+func reachesTopic(p conf.Edit, t cluster.TopicChange, target string) bool {
 	if rate, err := units.ParseRate(p.Value); target == "throughput" {
 		return err == nil && t.Produce == rate
 	}
 	timeKey, sizeKey := t.Log.LocalRetentionKeys()
-	return (p.Key == timeKey || p.Key == sizeKey) && t.Input().Get(p.Key) == p.Value
+	return (p.Target() == timeKey || p.Target() == sizeKey) && t.Input().Get(p.Target()) == p.Value
 }
 
 // changesValue reports whether a change gives an existing topic another value of those that a question solves for. Of a tiered topic,

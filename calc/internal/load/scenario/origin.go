@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/inventory"
@@ -30,18 +30,18 @@ const (
 // StatedTopic is a topic with only the settings that somebody has specified, and their origins.
 type StatedTopic struct {
 	link.FurtherTopic
-	Shared link.Pairs // the user's settings for the brokers and all topics
+	Shared conf.Edits // the user's settings for the brokers and all topics
 	Today  Today
 	Runs   bool // the scenario's files show it on a running cluster
 }
 
 // Origin returns the origin of one of the topic's settings.
 func (t StatedTopic) Origin(key string) Origin {
-	own := t.Settings.Only(key)
+	own := t.Settings.Only(key).Edits()
 	switch {
 	case t.lists(link.Inherited, key):
 		return Inherited
-	case len(own) == 0 && link.Input(slices.Concat(t.Today.Brokers, t.Shared, t.Settings)).IsSet(key):
+	case len(own) == 0 && core.InputOf(slices.Concat(t.Today.Brokers, t.Shared, t.Settings.Edits())).IsSet(key):
 		return Inherited
 	case len(own) == 0:
 		return Assumed
@@ -51,16 +51,16 @@ func (t StatedTopic) Origin(key string) Origin {
 		return Read
 	}
 	today := t.Today.Overrides.Only(key)
-	old, _ := link.Input(today).KafkaValue(key)
-	if now, valid := link.Input(own).KafkaValue(key); valid && len(today) > 0 && now == old {
+	old, _ := core.InputOf(today).KafkaValue(key)
+	if now, valid := core.InputOf(own).KafkaValue(key); valid && len(today) > 0 && now == old {
 		return Read
 	}
 	return Typed
 }
 
 // IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
-func (t StatedTopic) IsPastedDefault(p core.Pair) bool {
-	row, _, _ := core.SettingOf(p.Key)
+func (t StatedTopic) IsPastedDefault(p conf.Edit) bool {
+	row, _, _ := core.SettingOf(p.Target())
 	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
@@ -78,9 +78,9 @@ func (t StatedTopic) lists(list, key string) bool {
 }
 
 // With returns the topic's own settings that have one of some origins.
-func (t StatedTopic) With(origins ...Origin) link.Pairs {
-	return without(t.Settings, func(p core.Pair) bool {
-		return !link.IsTopicSetting(p.Key) || !slices.Contains(origins, t.Origin(p.Key))
+func (t StatedTopic) With(origins ...Origin) conf.Edits {
+	return without(t.Settings.Edits(), func(p conf.Edit) bool {
+		return !link.IsTopicSetting(p.Target()) || !slices.Contains(origins, t.Origin(p.Target()))
 	})
 }
 
@@ -114,14 +114,14 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	l.addOrigins(s, "")
 	_, shared := link.SplitSettings(l.Shared)
 	// A baseline may have corrected the files. The value of the files is then a change.
-	var corrected []core.Pair
+	var corrected conf.Edits
 	if s.base != nil {
 		corrected = s.base.SettingsSince(s)
 	}
-	isUnchanged := func(today Today, p core.Pair) bool {
-		return HasValue(today.Brokers, p) && !names.HasKey(corrected, p.Key)
+	isUnchanged := func(today Today, p conf.Edit) bool {
+		return HasValue(today.Brokers, p) && !corrected.Has(p.Target())
 	}
-	shared = without(shared, func(p core.Pair) bool { return isUnchanged(s.Today(""), p) })
+	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
 		if s.Input.IsDiskUsage(t.Name) {
@@ -136,8 +136,8 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		}
 		today := s.Today(t.Name)
 		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
-		typed = without(typed, func(p core.Pair) bool { return isUnchanged(today, p) })
-		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(shared, typed), Today: today, Runs: runs[t.Name]})
+		changed := without(typed.Edits(), func(p conf.Edit) bool { return isUnchanged(today, p) })
+		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(forAll, changed), Today: today, Runs: runs[t.Name]})
 	}
 	return topics, c.Warnings, nil
 }
@@ -163,7 +163,7 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
 // that exist, even if a plan has fewer.
 func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
-	if count != nil && len(link.Pairs(s.Input.Settings).Only(key, t.Name+":"+key)) == 0 {
+	if count != nil && len(s.Input.Settings.Only(key, t.Name+":"+key)) == 0 {
 		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
 	}
 }
@@ -172,19 +172,19 @@ func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *invento
 func (s *Scenario) LinkTopic(name string) StatedTopic {
 	rows := cmp.Or(s.Input.link.changed, s.Input.link)
 	_, shared := link.SplitSettings(rows.settings)
-	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared, Today: s.Today(name)}
+	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared.Edits(), Today: s.Today(name)}
 }
 
 // with returns the rows of a plan with a change. A row that it adds starts from the defaults.
-func (l *linkInput) with(settings, defaults []core.Pair) *linkInput {
+func (l *linkInput) with(settings, defaults conf.Edits) *linkInput {
 	rows := cmp.Or(l.changed, l)
 	d := planfile.Document{Cluster: rows.settings}
 	for _, t := range rows.topics {
 		d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Settings: t.Settings, Origins: t.Origins})
 	}
 	for _, p := range settings {
-		if name := names.TopicOf(p.Key); name != "" && !slices.ContainsFunc(d.Topics, func(r planfile.Row) bool { return r.Name == name }) {
-			d.Topics = append(d.Topics, planfile.Row{Name: name, Settings: defaults})
+		if name := p.Topic; name != "" && !slices.ContainsFunc(d.Topics, func(r planfile.Row) bool { return r.Name == name }) {
+			d.Topics = append(d.Topics, planfile.Row{Name: name, Settings: link.PairsOf(defaults)})
 		}
 	}
 	d, _ = overridden(d, settings)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -69,7 +68,7 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := core.SettingOf(v.Key)
-		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !names.HasKey(s.Input.Settings, v.Key, row.Key) {
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !s.Input.Settings.Has(v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}

@@ -27,19 +27,19 @@ func figureOf(key string) string {
 func isRetention(figure string) bool { return figure == "retention.ms" || figure == "retention.bytes" }
 
 // overriddenByAll returns the settings without a name that the settings of each of some topics override.
-func overriddenByAll(settings []core.Pair, topics []string) (left []core.Pair) {
-	own := map[string]core.Pair{} // by TOPIC:figure
+func overriddenByAll(settings conf.Edits, topics []string) (left conf.Edits) {
+	own := map[string]conf.Edit{} // by TOPIC:figure
 	for _, p := range settings {
-		if name, key, isNamed := names.CutTopic(p.Key); isNamed {
-			own[name+":"+figureOf(key)] = core.Pair{Key: key, Value: p.Value}
+		if name, key, isNamed := p.Topic, p.Key, p.Topic != ""; isNamed {
+			own[name+":"+figureOf(key)] = conf.ReadEdit(key, p.Value)
 		}
 	}
 	if len(own) == 0 || len(topics) == 0 {
 		return nil
 	}
 	for i, p := range settings {
-		figure := figureOf(p.Key)
-		if figure == "" || cluster.IsBrokerKey(figure) || names.HasKey(settings[i+1:], p.Key) {
+		figure := figureOf(p.Target())
+		if figure == "" || cluster.IsBrokerKey(figure) || settings[i+1:].Has(p.Target()) {
 			continue
 		}
 		reaches := func(topic string) bool {
@@ -62,53 +62,53 @@ func deletes(policy string) bool {
 }
 
 // replaces reports whether a topic's own setting takes the place of a shared one for the same figure.
-func replaces(own, shared core.Pair) bool {
-	figure := figureOf(shared.Key)
-	if figure == "topic.produce" || figure == "topic.size" || shared.Key == "partitions" && own.Key == shared.Key {
+func replaces(own, shared conf.Edit) bool {
+	figure := figureOf(shared.Target())
+	if figure == "topic.produce" || figure == "topic.size" || shared.SetsUnnamed(conf.Partitions) && own.Target() == shared.Target() {
 		return true // even an equal quantity is that of another topic
 	}
-	if otherScopes[own.Key] != otherScopes[shared.Key] {
+	if otherScopes[own.Target()] != otherScopes[shared.Target()] {
 		return true
 	}
-	row, _, _ := core.SettingOf(shared.Key)
-	alone, _ := link.Input(link.Pairs{shared}).KafkaValue(row.Key)
-	both, _ := link.Input(link.Pairs{shared, own}).KafkaValue(row.Key) // a broker's key does not override a topic config
+	row, _, _ := core.SettingOf(shared.Target())
+	alone, _ := core.InputOf(conf.Edits{shared}).KafkaValue(row.Key)
+	both, _ := core.InputOf(conf.Edits{shared, own}).KafkaValue(row.Key) // a broker's key does not override a topic config
 	return alone != both
 }
 
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
-	unreached := without(s.Input.Settings, func(p core.Pair) bool { // of the broker configs that topics inherit
-		_, synonym, _ := core.SettingOf(p.Key)
+	unreached := without(s.Input.Settings, func(p conf.Edit) bool { // of the broker configs that topics inherit
+		_, synonym, _ := core.SettingOf(p.Target())
 		return synonym == nil
 	})
 	for _, t := range withCreated(o.Description) {
 		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
-			unreached = without(unreached, func(p core.Pair) bool {
-				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Key)
+			unreached = without(unreached, func(p conf.Edit) bool {
+				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Target())
 				return !shadowed
 			})
 		}
 	}
 	left := overriddenByAll(s.Input.Settings, topics)
 	if topics != nil {
-		left = append(left, without(unreached, func(p core.Pair) bool { return slices.Contains(left, p) })...)
+		left = append(left, without(unreached, func(p conf.Edit) bool { return slices.Contains(left, p) })...)
 	}
 	if o.Selected >= 0 {
-		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p core.Pair) bool { return !s.Input.isOfSelected(p.Key) })...)
+		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p conf.Edit) bool { return !s.Input.isOfSelected(p.Target()) })...)
 	}
 	for _, p := range left {
 		if !slices.Contains(s.Input.arguments, p) { // the rows of a plan repeat it
-			keys = append(keys, p.Key)
+			keys = append(keys, p.Target())
 		}
 	}
 	return keys
 }
 
 // shadowOf returns the setting that overrides a broker config, such as log.retention.ms for log.retention.hours.
-func shadowOf(in core.Input, brokerKey string) (by core.Pair, shadowed bool) {
+func shadowOf(in core.Input, brokerKey string) (by conf.Edit, shadowed bool) {
 	row, _, _ := core.SettingOf(brokerKey)
 	keys := []string{row.Key}
 	for _, s := range row.Inherits {
@@ -116,7 +116,7 @@ func shadowOf(in core.Input, brokerKey string) (by core.Pair, shadowed bool) {
 	}
 	for _, key := range keys[:slices.Index(keys, brokerKey)] {
 		if value, given := in.Given(key); given && value != in.Get(brokerKey) {
-			return core.Pair{Key: key, Value: value}, true
+			return conf.ReadEdit(key, value), true
 		}
 	}
 	return by, false
@@ -130,7 +130,7 @@ func (in *Input) isOfSelected(key string) bool {
 
 // LeftOut returns the topics that a throughput without a name does not reach in a question about one, and that have no data.
 func (s *Scenario) LeftOut(o Omissions) (topics []string) {
-	if o.Selected < 0 || !names.HasKey(s.Input.Settings, "topic.produce", "produce") {
+	if o.Selected < 0 || !s.Input.Settings.Has("topic.produce", "produce") {
 		return nil
 	}
 	for i := range o.Description.Topics {
@@ -147,7 +147,7 @@ type Override struct {
 	By      string // the key that wins
 	// Instead is the topic config with the value of the change. It is empty unless the user has typed By, because a file shows an
 	// override that somebody has chosen.
-	Instead core.Pair
+	Instead conf.Edit
 	Deletes bool // Instead deletes records
 }
 
@@ -159,11 +159,11 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 	}
 	changes := s.SettingsSince(today)
 	for _, p := range changes {
-		if _, synonym, _ := core.SettingOf(names.WithoutTopic(p.Key)); synonym == nil {
+		if _, synonym, _ := core.SettingOf(p.Key); synonym == nil {
 			continue
 		}
 		o, isOverridden := s.overrideOf(p)
-		if isOverridden && !names.HasKey(changes, o.By, names.WithTopic(names.TopicOf(p.Key), o.By)) { // otherwise that key makes the change
+		if isOverridden && !changes.Has(o.By, names.WithTopic(p.Topic, o.By)) { // otherwise that key makes the change
 			all = append(all, o)
 		}
 	}
@@ -171,14 +171,14 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 }
 
 // overrideOf reports whether another key overrides a broker config for every topic that it is set for.
-func (s *Scenario) overrideOf(p core.Pair) (o Override, isOverridden bool) {
-	topic, key := names.TopicOf(p.Key), names.WithoutTopic(p.Key)
+func (s *Scenario) overrideOf(p conf.Edit) (o Override, isOverridden bool) {
+	topic, key := p.Topic, p.Key
 	row, _, _ := core.SettingOf(key)
-	value, _ := link.Input(link.Pairs{{Key: key, Value: p.Value}}).KafkaValue(row.Key)
+	value, _ := core.InputOf(conf.Edits{conf.ReadEdit(key, p.Value)}).KafkaValue(row.Key)
 	if ms, err := units.ParseMillis(value); err == nil && row.Kind == core.KindDuration {
 		value = ms.Text()
 	}
-	instead := core.Pair{Key: names.WithTopic(topic, row.Key), Value: value}
+	instead := conf.Edit{Topic: topic, Key: row.Key, Value: value}
 	d, only := s.Described(Plan{}), cmp.Or(topic, s.Input.Selected)
 	for _, t := range withCreated(d) {
 		if !cluster.IsUserTopic(&t) || only != "" && t.Name != only {
@@ -189,7 +189,7 @@ func (s *Scenario) overrideOf(p core.Pair) (o Override, isOverridden bool) {
 		if !shadowed {
 			return Override{}, false
 		}
-		o.Changed, o.By = p.Key, cmp.Or(o.By, by.Key)
+		o.Changed, o.By = p.Target(), cmp.Or(o.By, by.Target())
 		o.Deletes = o.Deletes || effect.OfSettings(in, instead).Deletes()
 	}
 	if s.Given(o.By) != nil {

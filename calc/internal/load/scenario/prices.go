@@ -5,40 +5,39 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/money"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // This file reads the prices, and checks that they can be added up.
 
 // setPrice parses disk.price or broker.price.
-func (g *Goals) setPrice(p core.Pair) *units.FieldError {
+func (g *Goals) setPrice(p conf.Edit) *units.FieldError {
 	field, most, hint := &g.Prices.PerGiB, int64(1000), "use a number above 0 and up to 1000, such as 0.08 or 0.08USD"
-	if p.Key == goal.BrokerPrice {
+	if p.Target() == goal.BrokerPrice {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
 	amount, isHourly := strings.CutSuffix(p.Value, figure.PerHour)
 	amount, isPerTiB := strings.CutSuffix(amount, figure.PerTiB)
 	number, currency := figure.CutCurrency(amount)
-	if currency.Differs(figure.Dollars) && p.Key == goal.Price { // a GiB costs thousands of VND
+	if currency.Differs(figure.Dollars) && p.Target() == goal.Price { // a GiB costs thousands of VND
 		most, hint = 100_000, "use a number above 0 and up to 100,000"
 	}
 	price, err := units.ParseScaled(number, money.Scale, false)
-	if p.Key == goal.Price {
+	if p.Target() == goal.Price {
 		if g.Prices.PerTiB = 0; isPerTiB {
 			const millionth, gibPerTiB = money.Scale / 1_000_000, int64(units.TiB / units.GiB)
 			g.Prices.PerTiB, price = price, (price/gibPerTiB+millionth/2)/millionth*millionth
 		}
 	}
-	if err != nil || price == 0 || isPerTiB && p.Key != goal.Price || price > most*money.Scale || isHourly && p.Key != goal.BrokerPrice {
+	if err != nil || price == 0 || isPerTiB && p.Target() != goal.Price || price > most*money.Scale || isHourly && p.Target() != goal.BrokerPrice {
 		return invalid(p, "is not a valid price", hint)
 	}
-	if p.Key == goal.BrokerPrice {
+	if p.Target() == goal.BrokerPrice {
 		g.Prices.Hourly = 0
 	}
 	if isHourly {
@@ -54,9 +53,9 @@ const leastBrokerPrice = 15 * money.Scale
 
 // checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
 func (s *Scenario) checkPrices() {
-	mayHaveDisks := names.HasKey(s.Input.Settings, goal.Price) || len(s.Input.unreadable) > 0 // a refused price has its own error
+	mayHaveDisks := s.Input.Settings.Has(goal.Price) || len(s.Input.unreadable) > 0 // a refused price has its own error
 	if price := valueOf(s.Input.Settings, goal.BrokerPrice); price != "" && !mayHaveDisks {
-		s.InvalidGoals = append(s.InvalidGoals, invalid(core.Pair{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
+		s.InvalidGoals = append(s.InvalidGoals, invalid(conf.Edit{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
 	}
 	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice && s.Goals.Prices.Hourly == 0 {
@@ -69,38 +68,38 @@ func (s *Scenario) checkPrices() {
 }
 
 // rejectOtherCurrency refuses a change whose price cannot be compared with today's.
-func (r *reader) rejectOtherCurrency(settings []core.Pair) {
+func (r *reader) rejectOtherCurrency(settings conf.Edits) {
 	problem := secondCurrency(r.in.Settings, settings)
-	if problem != nil && names.HasKey(settings, firstCurrency(r.in.Settings).Key) { // otherwise the changed scenario has both prices
+	if problem != nil && settings.Has(firstCurrency(r.in.Settings).Target()) { // otherwise the changed scenario has both prices
 		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(r.in.Settings).Value).Name)
 		r.in.reject(problem)
 	}
 }
 
 // secondCurrency returns the problem of the first price among some settings that is not in the currency of the known ones, or nil.
-func secondCurrency(known, settings []core.Pair) *units.FieldError {
+func secondCurrency(known, settings conf.Edits) *units.FieldError {
 	first := firstCurrency(known)
 	for _, p := range settings {
 		if !isPrice(p) {
 			continue
 		}
 		if one, other := figure.CurrencyOf(first.Value), figure.CurrencyOf(p.Value); one.Differs(other) {
-			return invalid(p, fmt.Sprintf("is in %s, but %s is in %s", other.Name, first.Key, one.Name), "use one currency")
+			return invalid(p, fmt.Sprintf("is in %s, but %s is in %s", other.Name, first.Target(), one.Name), "use one currency")
 		}
 	}
 	return nil
 }
 
 // firstCurrency returns the first price that names a currency. It is empty without one.
-func firstCurrency(settings []core.Pair) core.Pair {
+func firstCurrency(settings conf.Edits) conf.Edit {
 	for _, p := range settings {
 		if isPrice(p) && figure.CurrencyOf(p.Value).Name != "" {
 			return p
 		}
 	}
-	return core.Pair{}
+	return conf.Edit{}
 }
 
-func isPrice(p core.Pair) bool {
-	return goal.IsPrice(names.WithoutTopic(p.Key))
+func isPrice(p conf.Edit) bool {
+	return goal.IsPrice(p.Key)
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
@@ -61,13 +61,13 @@ func (r *reader) load() *Scenario {
 
 // With reads a change, and returns the scenario with its files and settings. A setting replaces earlier values of its key, and a
 // throughput or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
-func (s *Scenario) With(files []cluster.File, typed []core.Pair) *Scenario {
+func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	r := &reader{in: s.Input, baseline: s}
 	settings := r.readChange(files, typed)
 	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.replacedBy(settings)), settings...), s.Input.Inventory.Service)
 	r.in.changes = settings
 	if r.in.Document != nil && r.in.link != nil {
-		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p core.Pair) bool { return !isTopicSetting(p) }))
+		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isTopicSetting(p) }))
 	}
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && r.in.Read != nil {
 		r.addFiles(files)
@@ -80,9 +80,9 @@ func (s *Scenario) With(files []cluster.File, typed []core.Pair) *Scenario {
 }
 
 // readChange notes what only a change can say, and returns its other settings.
-func (r *reader) readChange(files []cluster.File, typed []core.Pair) []core.Pair {
+func (r *reader) readChange(files []cluster.File, typed conf.Edits) conf.Edits {
 	if others, isListed := r.enterListedSizes(typed); isListed {
-		typed = append(others, core.Pair{Key: "disk", Value: diskPerBroker(*r.in.Document)})
+		typed = append(others, conf.Disk.ToText(diskPerBroker(*r.in.Document)))
 	}
 	typed = r.sizesAsLoads(typed)
 	r.rejectLoneBurst(typed)
@@ -96,7 +96,7 @@ func (r *reader) readChange(files []cluster.File, typed []core.Pair) []core.Pair
 	r.rejectOtherCurrency(settings)
 	if r.in.Document != nil { // a change replaces the choice of a plan
 		r.rejectSecondRemoval(settings)
-	} else if names.HasKey(settings, cluster.RemoveBrokerKey) {
+	} else if settings.Has(cluster.RemoveBrokerKey) {
 		r.rejectSecondRemoval(slices.Concat(r.in.Settings, settings))
 	}
 	settings = r.withPeakFactors(settings)
@@ -121,10 +121,10 @@ func (r *reader) addFiles(files []cluster.File) {
 var anyScope = strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size")
 
 // replacedBy returns a function that reports whether some new settings replace an old one.
-func (s *Scenario) replacedBy(settings []core.Pair) func(old core.Pair) bool {
+func (s *Scenario) replacedBy(settings conf.Edits) func(old conf.Edit) bool {
 	keys, ofAllRows := map[string]bool{}, map[string]bool{}
 	for _, p := range settings {
-		key := anyScope.Replace(KafkaKey(p.Key))
+		key := anyScope.Replace(KafkaKey(p.Target()))
 		keys[key] = true
 		if s.Input.link == nil {
 			keys[s.Input.Selected+":"+key] = true
@@ -132,12 +132,12 @@ func (s *Scenario) replacedBy(settings []core.Pair) func(old core.Pair) bool {
 		if len(s.Input.Topics) == 1 && s.Input.typedTopics.names != nil { // it needs no selection
 			keys[s.Input.Topics[0]+":"+key] = true
 		}
-		if s.Input.Document != nil && link.IsTopicSetting(p.Key) {
+		if s.Input.Document != nil && link.IsTopicSetting(p.Target()) {
 			ofAllRows[key] = true
 		}
 	}
-	return func(old core.Pair) bool {
-		key := anyScope.Replace(KafkaKey(old.Key))
+	return func(old conf.Edit) bool {
+		key := anyScope.Replace(KafkaKey(old.Target()))
 		return keys[key] || ofAllRows[names.WithoutTopic(key)]
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -106,9 +106,9 @@ func TestAnEmptyEditChangesNothing(t *testing.T) {
 }
 
 func TestAnEditReadsNoNotation(t *testing.T) {
-	usualName := core.Pair{Key: "replicas", Value: "2"}
+	usualName := conf.Edit{Key: "replicas", Value: "2"}
 	s := Load(inputWith("", "throughput=1MB/s"))
 	edited := s.Edited(func(in *Input) { in.Settings = append(slices.Clip(in.Settings), usualName) })
 	require.Contains(t, edited.Input.Settings, usualName)
-	assert.Equal(t, "2", valueOf(s.With(nil, []core.Pair{usualName}).Input.Settings, "replication.factor"))
+	assert.Equal(t, "2", valueOf(s.With(nil, conf.Edits{usualName}).Input.Settings, "replication.factor"))
 }

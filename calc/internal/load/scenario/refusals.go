@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -19,13 +20,13 @@ import (
 
 // rejectLateSteps refuses a step among some new settings that is further away than a load can be, because the simulation would run until
 // then. A horizon confirms that. Stored input keeps its answer.
-func (r *reader) rejectLateSteps(settings []core.Pair) {
-	if r.in.isStored() || names.HasKey(slices.Concat(r.in.Settings, settings), "horizon") {
+func (r *reader) rejectLateSteps(settings conf.Edits) {
+	if r.in.isStored() || slices.Concat(r.in.Settings, settings).Has("horizon") {
 		return
 	}
 	for _, p := range settings {
 		var topic core.Input
-		if names.WithoutTopic(p.Key) != "steps" || topic.Set("steps", p.Value) != nil { // the question reports an invalid one
+		if !p.Sets(conf.Steps) || topic.Set("steps", p.Value) != nil { // the question reports an invalid one
 			continue
 		}
 		if steps := topic.ScheduledChanges(); len(steps) > 0 && steps[len(steps)-1].At > usage.LongestFill {
@@ -39,20 +40,20 @@ func (r *reader) rejectLateSteps(settings []core.Pair) {
 func (in *Input) NamedRemovals() []int32 { return cluster.NamedRemovals(in.Settings) }
 
 // rejectCountBesideRemoval reports a change that both names the brokers to remove and sets their number, even today's.
-func (r *reader) rejectCountBesideRemoval(changes []core.Pair) {
-	if removal := link.Pairs(changes).Only(cluster.RemoveBrokerKey); len(removal) > 0 && names.HasKey(changes, "brokers") {
+func (r *reader) rejectCountBesideRemoval(changes conf.Edits) {
+	if removal := changes.Only(cluster.RemoveBrokerKey); len(removal) > 0 && changes.Has("brokers") {
 		r.in.reject(cluster.CountBesideRemoval(removal[0]))
 	}
 }
 
 // rejectSecondRemoval reports settings that name the brokers to remove twice, and differently. If the last one won, replicas could move to
 // the brokers of the first.
-func (r *reader) rejectSecondRemoval(settings []core.Pair) {
-	removals := link.Pairs(settings).Only(cluster.RemoveBrokerKey)
+func (r *reader) rejectSecondRemoval(settings conf.Edits) {
+	removals := settings.Only(cluster.RemoveBrokerKey)
 	var all []int32
 	differs := false
 	for _, p := range removals {
-		ids := cluster.NamedRemovals([]core.Pair{p})
+		ids := cluster.NamedRemovals(conf.Edits{p})
 		differs = differs || !slices.Equal(ids, cluster.NamedRemovals(removals))
 		all = append(all, ids...)
 	}
@@ -69,8 +70,8 @@ func (r *reader) rejectSecondRemoval(settings []core.Pair) {
 
 // withoutEndOfLongerRetention refuses a for or a restore that can only be meant to end a longer retention time, and returns the other
 // changes. Only a step ends that, because it deletes records.
-func (r *reader) withoutEndOfLongerRetention(changes []core.Pair) []core.Pair {
-	isEnd := func(p core.Pair) bool {
+func (r *reader) withoutEndOfLongerRetention(changes conf.Edits) conf.Edits {
+	isEnd := func(p conf.Edit) bool {
 		return isDuration(p) && loadsIn(changes) == nil || isRestore(p) && p.Value != Never
 	}
 	i := slices.IndexFunc(changes, isEnd)
@@ -85,15 +86,15 @@ func (r *reader) withoutEndOfLongerRetention(changes []core.Pair) []core.Pair {
 	if lasts, problem := ReadDuration(changes[i]); problem == nil {
 		after = lasts.Text()
 	}
-	hint := fmt.Sprintf("use '%ssteps=%s %s=%s', which deletes the older records then", names.TopicPrefix(raised.Key), after, names.WithoutTopic(raised.Key), old.Text())
+	hint := fmt.Sprintf("use '%ssteps=%s %s=%s', which deletes the older records then", names.TopicPrefix(raised.Target()), after, raised.Key, old.Text())
 	r.in.reject(invalid(changes[i], "does not end a longer retention", hint))
-	return without(changes, func(p core.Pair) bool { return isEnd(p) || isStart(p) })
+	return without(changes, func(p conf.Edit) bool { return isEnd(p) || isStart(p) })
 }
 
 // onlyLonger returns a change that raises a retention time, and today's value. isLonger is false if any change may lower a retention limit.
-func (s *Scenario) onlyLonger(changes []core.Pair) (raised core.Pair, old units.Millis, isLonger bool) {
+func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.Millis, isLonger bool) {
 	for _, p := range changes {
-		r, problem := notation.Read(names.WithoutTopic(p.Key), p.Value)
+		r, problem := notation.Read(p.Key, p.Value)
 		switch r.Key {
 		case "retention.bytes", "local.retention.bytes", "local.retention.ms":
 			return raised, 0, false
@@ -110,14 +111,14 @@ func (s *Scenario) onlyLonger(changes []core.Pair) (raised core.Pair, old units.
 		d := s.mergeAll(false).Description
 		for i := range d.Topics {
 			t := &d.Topics[i]
-			if topic := names.TopicOf(p.Key); topic != "" && topic != t.Name || cluster.IsCreatedByKafka(t.Name) {
+			if topic := p.Topic; topic != "" && topic != t.Name || cluster.IsCreatedByKafka(t.Name) {
 				continue
 			}
 			switch kept := cluster.LogOf(d, t).RetentionMs; {
 			case now >= 0 && (kept < 0 || now < kept):
 				return raised, 0, false
 			case kept >= 0 && now != kept && kept > old: // the step must not cut any topic below today's time
-				raised, old, isLonger = core.Pair{Key: names.TopicPrefix(p.Key) + r.Key, Value: r.Value}, kept, true
+				raised, old, isLonger = conf.ReadEdit(names.TopicPrefix(p.Target())+r.Key, r.Value), kept, true
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -20,7 +21,7 @@ type Request struct {
 	// Plan has further topics, settings and files. The request's own settings override them.
 	Plan *planfile.Document
 	// Examples are added to the settings of Plan, but do not become a part of it.
-	Examples []core.Pair
+	Examples conf.Edits
 	// LinkDefaults is a link that has only the defaults and the steps, because files define the brokers and the topics.
 	LinkDefaults *link.State
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -91,7 +92,7 @@ func (s *Scenario) addRules(o *cluster.Options) {
 }
 
 // WhatIfHorizon returns the time for which a scan follows changed settings, or 0 if they are invalid.
-func (s *Scenario) WhatIfHorizon(settings []core.Pair) units.Millis {
+func (s *Scenario) WhatIfHorizon(settings conf.Edits) units.Millis {
 	return s.merge(settings, cluster.Options{ForScan: true}).Description.Horizon
 }
 

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -19,7 +18,7 @@ const mostRestated = 3
 // AsSettings returns the fixes as the user must enter them. It leaves out those that no short list of settings expresses.
 func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 	for _, f := range fixes {
-		changesDisks := f.Key == "disk" || names.HasKey(f.Also, "disk")
+		changesDisks := f.Key == "disk" || f.Also.Has("disk")
 		if changesDisks && c.keepsDisks {
 			continue
 		}
@@ -43,14 +42,14 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 // naming adds the name of the only topic to the keys that the user has entered with that name.
 func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 	named := func(key string) string {
-		if names.HasKey(c.settings, topic+":"+key) {
+		if c.settings.Has(topic + ":" + key) {
 			return topic + ":" + key
 		}
 		return key
 	}
 	f.Key, f.Also = named(f.Key), slices.Clone(f.Also)
 	for i := range f.Also {
-		f.Also[i].Key = named(f.Also[i].Key)
+		f.Also[i] = conf.ReadEdit(named(f.Also[i].Target()), f.Also[i].Value)
 	}
 	return f
 }
@@ -60,14 +59,14 @@ func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 func (c *ServiceCheck) sparingNamedTopics(f provider.Fix) (_ provider.Fix, ok bool) {
 	restated := 0
 	for i, t := range c.Request.Topics[:c.inheriting] {
-		if t.Name == "" || names.HasKey(c.settings, t.Name+":"+f.Key) {
+		if t.Name == "" || c.settings.Has(t.Name+":"+f.Key) {
 			continue
 		}
 		if restated++; restated > mostRestated {
 			return f, false
 		}
 		value := c.Request.Input(i).Get(f.Key)
-		f.Also = append(slices.Clip(f.Also), core.Pair{Key: t.Name + ":" + f.Key, Value: value})
+		f.Also = append(slices.Clip(f.Also), conf.Edit{Topic: t.Name, Key: f.Key, Value: value})
 		f.Text += fmt.Sprintf(" and keep %s=%s on topic %s", f.Key, value, t.Name)
 	}
 	return f, true

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -19,27 +20,27 @@ import (
 
 // Ambiguity is a typed value that has been read in one of two ways, or all such values of the tables.
 type Ambiguity struct {
-	Text  string      // names it
-	Doubt string      // a clause with both meanings
-	Other []core.Pair // the settings for the meaning that was not used
+	Text  string     // names it
+	Doubt string     // a clause with both meanings
+	Other conf.Edits // the settings for the meaning that was not used
 
-	read core.Pair // the setting that a typed value has become
+	read conf.Edit // the setting that a typed value has become
 }
 
 // noteAmbiguity records a typed setting if its reading has another meaning. topic is "TOPIC:" or "".
-func (r *reader) noteAmbiguity(typed core.Pair, topic string, reading notation.Reading, doubt string) {
+func (r *reader) noteAmbiguity(typed conf.Edit, topic string, reading notation.Reading, doubt string) {
 	if other := reading.OtherMeaning(); other.Key != "" {
 		r.in.words.ambiguous = append(slices.Clip(r.in.words.ambiguous), Ambiguity{
-			Text: textfmt.Shown(typed.Key) + "=" + textfmt.Shown(typed.Value), Doubt: doubt,
-			Other: []core.Pair{{Key: topic + other.Key, Value: other.Value}}, read: core.Pair{Key: topic + reading.Key, Value: reading.Value},
+			Text: textfmt.Shown(typed.Target()) + "=" + textfmt.Shown(typed.Value), Doubt: doubt,
+			Other: conf.Edits{conf.ReadEdit(topic+other.Key, other.Value)}, read: conf.ReadEdit(topic+reading.Key, reading.Value),
 		})
 	}
 }
 
 // indexIn returns the index of the setting that a typed value has become, or -1. A selected topic may have given it its name.
-func (a Ambiguity) indexIn(settings []core.Pair) int {
-	return slices.IndexFunc(settings, func(p core.Pair) bool {
-		return p.Value == a.read.Value && (p.Key == a.read.Key || names.WithoutTopic(p.Key) == a.read.Key)
+func (a Ambiguity) indexIn(settings conf.Edits) int {
+	return slices.IndexFunc(settings, func(p conf.Edit) bool {
+		return p.Value == a.read.Value && (p.Target() == a.read.Target() || p.Key == a.read.Target())
 	})
 }
 
@@ -53,10 +54,10 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 	var cells Ambiguity
 	for _, n := range s.Input.Inventory.Warnings {
 		key, value, _ := strings.Cut(n.Key, "=")
-		if n.Kind != kafkaconf.TwoMeanings || names.HasKey(s.Input.Settings, key, names.WithTopic(n.Subject, key)) {
+		if n.Kind != kafkaconf.TwoMeanings || s.Input.Settings.Has(key, names.WithTopic(n.Subject, key)) {
 			continue
 		}
-		cells.Other = append(cells.Other, core.Pair{Key: names.WithTopic(n.Subject, key), Value: value})
+		cells.Other = append(cells.Other, conf.Edit{Topic: n.Subject, Key: key, Value: value})
 		if cells.Text = textfmt.Count(len(cells.Other), "value in the table", "values in the table"); cells.Doubt == "" {
 			cells.Doubt = n.Text
 		}
@@ -69,38 +70,38 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 
 // WithOtherMeaning returns the scenario in which a value has its other meaning, on each side of a change that has it.
 func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
-	if a.read.Key == "" {
-		return s.supposing(func(side *Scenario) []core.Pair {
-			return without(a.Other, func(p core.Pair) bool { return names.HasKey(side.Input.Settings, p.Key, names.WithoutTopic(p.Key)) })
+	if a.read.Target() == "" {
+		return s.supposing(func(side *Scenario) conf.Edits {
+			return without(a.Other, func(p conf.Edit) bool { return side.Input.Settings.Has(p.Target(), p.Key) })
 		})
 	}
-	return s.supposing(func(side *Scenario) []core.Pair {
+	return s.supposing(func(side *Scenario) conf.Edits {
 		i := a.indexIn(side.Input.Settings)
 		if i < 0 {
 			return nil
 		}
-		return []core.Pair{{Key: names.TopicPrefix(side.Input.Settings[i].Key) + names.WithoutTopic(a.Other[0].Key), Value: a.Other[0].Value}}
+		return conf.Edits{conf.ReadEdit(names.TopicPrefix(side.Input.Settings[i].Target())+a.Other[0].Key, a.Other[0].Value)}
 	})
 }
 
 // limitReading returns that clause for a name with the limit that it has set.
-func limitReading(p core.Pair) string {
-	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Key), core.Printable(p.Value), UsedKey)
+func limitReading(p conf.Edit) string {
+	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Target()), core.Printable(p.Value), UsedKey)
 }
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
 func (s *Scenario) LimitReading() string {
-	written := []core.Pair{s.Input.words.limit}
+	written := conf.Edits{s.Input.words.limit}
 	if s.Input.link != nil {
 		for _, t := range s.Input.link.topics {
 			written = append(written, writtenNames(t)...)
 		}
 	}
 	for _, p := range written {
-		if p.Key == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
+		if p.Target() == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
 			continue
 		}
-		if r, _ := notation.Read(p.Key, p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Key, r.Key) {
+		if r, _ := notation.Read(p.Target(), p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Target(), r.Key) {
 			return limitReading(p)
 		}
 	}
@@ -109,14 +110,14 @@ func (s *Scenario) LimitReading() string {
 
 // RateOfEachTopic returns a throughput that was typed beside topics=N, and so counts for each of them. total is the setting that
 // they would share instead.
-func (s *Scenario) RateOfEachTopic() (typed, total core.Pair, found bool) {
+func (s *Scenario) RateOfEachTopic() (typed, total conf.Edit, found bool) {
 	if s.Input.words.equalTopics == 0 {
 		return typed, total, false
 	}
 	for _, p := range s.typed {
-		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Key == names.WithoutTopic(p.Key) {
-			typed, total = p, core.Pair{Key: "total." + p.Key, Value: p.Value}
-			shared, err := notation.Read(total.Key, total.Value)
+		if r, err := notation.Read(p.Target(), p.Value); err == nil && r.Key == "topic.produce" && p.Target() == p.Key {
+			typed, total = p, conf.ReadEdit("total."+p.Target(), p.Value)
+			shared, err := notation.Read(total.Target(), total.Value)
 			found = !r.Total && err == nil && shared.Total
 		}
 	}
@@ -128,10 +129,10 @@ func (s *Scenario) RateOfEachTopic() (typed, total core.Pair, found bool) {
 func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 	var values []string
 	for _, p := range s.typed {
-		p.Key = names.WithoutTopic(KafkaKey(p.Key))
+		p.Key = KafkaKey(p.Key)
 		if notation.NeedsReading(p.Key) {
 			if read, err := notation.Read(p.Key, p.Value); err == nil {
-				p = read.Pair
+				p.Key, p.Value = read.Key, read.Value
 			}
 		}
 		if p.Key == key {
@@ -147,7 +148,7 @@ func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 // ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
 // the brokers' default.
 func (s *Scenario) ReplacedRetentions() (topics []string) {
-	typed := core.Pair{Key: "retention.ms", Value: valueOf(s.Input.Settings, "retention.ms")}
+	typed := conf.RetentionMs.ToText(valueOf(s.Input.Settings, "retention.ms"))
 	wanted, err := units.ParseMillis(typed.Value)
 	if err != nil || len(s.Input.Inventory.Sizes) == 0 {
 		return nil

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
@@ -42,7 +41,7 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 	if declared == 0 || len(c.Description.Topics) == 1 && cluster.Unnamed(&c.Description.Topics[0]) {
 		l.Topics[0].Name = ""
 	}
-	if v := inv.Version; v != nil && !names.HasKey(s.Input.Settings, "kafka.version") {
+	if v := inv.Version; v != nil && !s.Input.Settings.Has("kafka.version") {
 		if version, _ := units.ParseVersion(v.Value); version == c.Description.Version {
 			l.Shared = l.Shared.With("kafka.version", v.Value) // as written: "3.6" does not name a patch release
 		}
@@ -94,14 +93,14 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		keys := map[kafkaconf.Origin][]string{}
 		for _, v := range read[t.Name].Settings {
-			typed := names.HasKey(s.Input.Settings, t.Name+":"+v.Key) || names.HasKey(s.Input.Settings, v.Key) && cmp.Or(s.Input.Selected, t.Name) == t.Name
+			typed := s.Input.Settings.Has(t.Name+":"+v.Key) || s.Input.Settings.Has(v.Key) && cmp.Or(s.Input.Selected, t.Name) == t.Name
 			if !typed && (t.Name == main || t.Settings.Get(v.Key) != "") { // an export of the main topic needs them all
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}
 		}
 		today := s.Today(t.Name)
 		for _, p := range today.reported {
-			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && HasValue(t.Settings, p) {
+			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && HasValue(t.Settings.Edits(), p) {
 				keys[kafkaconf.OriginUnclear] = append(keys[kafkaconf.OriginUnclear], p.Key)
 			}
 		}
@@ -113,7 +112,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 
 // LinkOf returns the topics and brokers of a description.
 func LinkOf(d *cluster.Description) (l Link) {
-	defaults, shared := link.SplitSettings(d.Settings)
+	defaults, shared := link.SplitSettings(link.PairsOf(d.Settings))
 	l.Shared = link.Override(nil, shared)
 	if d.Version != 0 {
 		l.Shared = l.Shared.With("kafka.version", d.Version.String())
@@ -151,7 +150,8 @@ func LinkOf(d *cluster.Description) (l Link) {
 
 // topicOfLink converts a topic. defaults are the description's topic settings for all topics.
 func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) link.FurtherTopic {
-	settings := link.Override(link.Override(nil, cluster.SharedWith(t.Name, defaults)), t.Settings).With("skew", cluster.SkewText(t.Skew))
+	inherited := link.PairsOf(cluster.SharedWith(t.Name, defaults.Edits()))
+	settings := link.Override(link.Override(nil, inherited), link.PairsOf(t.Settings)).With("skew", cluster.SkewText(t.Skew))
 	if series := cluster.WholeSeries(t); series != "" { // it keeps its total with any partition count
 		settings = settings.With("produce.series", series)
 	}
@@ -168,7 +168,7 @@ func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) 
 	}
 	// An inferred throughput is no setting, so the link gets the size from which it is inferred again. Any other throughput is stored.
 	measured := cluster.SizeSettings(t)
-	if settings = link.Override(settings, measured); t.HasThroughput() && measured == nil && settings.Get("produce.series") == "" {
+	if settings = link.Override(settings, link.PairsOf(measured)); t.HasThroughput() && measured == nil && settings.Get("produce.series") == "" {
 		settings = settings.With("topic.produce", t.Produce.ShortText())
 	}
 	// Data that the throughput would never produce needs its size too, or the link would lose it.
@@ -189,7 +189,7 @@ func topicOfLink(d *cluster.Description, t *cluster.Topic, defaults link.Pairs) 
 // keepsOldData reports whether a topic's throughput and retention would never produce what it stores today.
 func keepsOldData(d *cluster.Description, t *cluster.Topic) bool {
 	log := cluster.LogOf(d, t)
-	return !t.HasThroughput() || t.Produce.Zero() || link.Pairs(t.Settings).Get("timestamp.shift") != "" ||
+	return !t.HasThroughput() || t.Produce.Zero() || t.Settings.Get("timestamp.shift") != "" ||
 		!log.Compact && log.RetentionMs < 0 && log.RetentionBytes < 0
 }
 

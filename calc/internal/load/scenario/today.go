@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -22,15 +23,15 @@ import (
 // Today is the config that files show for an existing topic. The zero Today says that nothing is known.
 type Today struct {
 	Name      string     // "" if the files do not name the topic
-	Overrides link.Pairs // with partitions and replication.factor
+	Overrides conf.Edits // with partitions and replication.factor
 	Complete  bool       // the running cluster has listed all overrides, so the topic has no other
-	Brokers   link.Pairs // under the brokers' keys
+	Brokers   conf.Edits // under the brokers' keys
 	// HasInherited reports that Overrides are from kafka-topics.sh, which also lists the values that are set on the brokers.
 	HasInherited bool
 
 	// reported are the topic's settings that no user has chosen for it, and that Overrides may lack. They are from any output of the
 	// cluster, or are broker configs with the name of a topic config, such as min.insync.replicas.
-	reported link.Pairs
+	reported conf.Edits
 }
 
 // outputFormats are those in which a cluster reports its topics.
@@ -38,11 +39,11 @@ var outputFormats = []kafkaconf.Format{kafkaconf.FormatTopics, kafkaconf.FormatD
 
 // Input returns the values that are known to apply. The brokers' defaults are among them only if no unknown override can hide them.
 func (t Today) Input() core.Input {
-	brokers := without(t.Brokers, func(p core.Pair) bool {
+	brokers := without(t.Brokers, func(p conf.Edit) bool {
 		row, _, _ := core.SettingOf(p.Key)
 		return !t.Complete && !row.Broker
 	})
-	return link.Input(slices.Concat(brokers, t.Overrides))
+	return core.InputOf(slices.Concat(brokers, t.Overrides))
 }
 
 // Add records a value. It ignores Partsize's own keys, such as a throughput.
@@ -50,9 +51,9 @@ func (t *Today) Add(key, value string) {
 	switch row, synonym, known := core.SettingOf(key); {
 	case !known || row.Own && len(row.Inherits) == 0:
 	case synonym != nil || row.Broker:
-		t.Brokers = append(t.Brokers.Without(key), core.Pair{Key: key, Value: value})
+		t.Brokers = append(t.Brokers.Without(key), conf.Edit{Key: key, Value: value})
 	default:
-		t.Overrides = append(t.Overrides.Without(key), core.Pair{Key: key, Value: value})
+		t.Overrides = append(t.Overrides.Without(key), conf.Edit{Key: key, Value: value})
 	}
 }
 
@@ -231,7 +232,7 @@ func (t Today) linkText(withBrokers bool) string {
 	var items []string
 	pairs := t.Overrides.With("topic.name", t.Name)
 	if t.Complete {
-		items, pairs = []string{completeWord}, slices.Concat(pairs, without(t.Brokers, func(p core.Pair) bool {
+		items, pairs = []string{completeWord}, slices.Concat(pairs, without(t.Brokers, func(p conf.Edit) bool {
 			row, _, _ := core.SettingOf(p.Key)
 			return !withBrokers || !slices.Contains(effect.DeletingKeys(), row.Key)
 		}))

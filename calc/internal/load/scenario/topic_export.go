@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
 )
@@ -23,10 +22,10 @@ func (t *Topic) Exportable() core.Input {
 		return in
 	}
 	read := cmp.Or(t.Read, &inventory.Topic{})
-	if read.Partitions == nil && !names.HasKey(t.typed, "partitions") {
+	if read.Partitions == nil && !t.typed.Has("partitions") {
 		in.Reset("partitions")
 	}
-	if read.Replication == nil && read.Replicas == nil && !names.HasKey(t.typed, "replication.factor") {
+	if read.Replication == nil && read.Replicas == nil && !t.typed.Has("replication.factor") {
 		in.Reset("replication.factor")
 	}
 	return in
@@ -54,7 +53,7 @@ func (t *Topic) assumedConfigs() (keys []string) {
 		return nil
 	}
 	for _, row := range core.Settings() {
-		if !row.Own && !row.Broker && !names.HasKey(t.typed, row.Key) {
+		if !row.Own && !row.Broker && !t.typed.Has(row.Key) {
 			keys = append(keys, row.Key)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -16,10 +17,10 @@ import (
 
 // replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
 // both are typed for the same topics, because that is a mistake.
-func replacedRate(p core.Pair, typed []core.Pair) string {
-	key := names.WithoutTopic(p.Key)
+func replacedRate(p conf.Edit, typed conf.Edits) string {
+	key := p.Key
 	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[key]
-	if strings.HasPrefix(p.Key, "was:") || names.HasKey(typed, names.TopicPrefix(p.Key)+other) {
+	if strings.HasPrefix(p.Target(), "was:") || typed.Has(names.TopicPrefix(p.Target())+other) {
 		return ""
 	}
 	return other

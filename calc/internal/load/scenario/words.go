@@ -7,17 +7,17 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
-
-	"github.com/partsize/partsize/calc/internal/base/names"
 )
 
 // This file applies what the words of a setting say beyond its key and its value.
@@ -29,21 +29,26 @@ type words struct {
 	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
-	limit       core.Pair // a name with two meanings, and the usage limit that it has set
+	limit       conf.Edit // a name with two meanings, and the usage limit that it has set
 	// brokerGrowth is a disk.growth that was typed per broker, until [Scenario.checkGrowthOfBroker] has seen the disks.
-	brokerGrowth core.Pair
+	brokerGrowth conf.Edit
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
-type peakFactor struct{ typed, rate core.Pair }
+type peakFactor struct{ typed, rate conf.Edit }
+
+// peakRates turns each peak that is a multiple of a throughput into a rate.
+func peakRates(settings conf.Edits) conf.Edits {
+	return link.Pairs(notation.WithPeakRates(link.PairsOf(settings))).Edits()
+}
 
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
-func (r *reader) withPeakFactors(settings []core.Pair) []core.Pair {
+func (r *reader) withPeakFactors(settings conf.Edits) conf.Edits {
 	for _, peak := range r.in.words.factors {
-		if !slices.Contains(r.in.Settings, peak.rate) || names.HasKey(settings, peak.rate.Key) {
+		if !slices.Contains(r.in.Settings, peak.rate) || settings.Has(peak.rate.Target()) {
 			continue
 		}
-		if rate := notation.WithPeakRates(slices.Concat([]core.Pair{peak.typed}, settings))[0]; rate != peak.typed {
+		if rate := peakRates(slices.Concat(conf.Edits{peak.typed}, settings))[0]; rate != peak.typed {
 			settings = append(settings, rate)
 			r.in.words.factors = append(slices.Clip(r.in.words.factors), peakFactor{peak.typed, rate})
 		}
@@ -58,18 +63,18 @@ type IgnoredKey struct {
 }
 
 // noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
-func (r *reader) noteWords(p core.Pair, topic string, reading notation.Reading, service string) {
-	name := names.WithoutTopic(p.Key)
+func (r *reader) noteWords(p conf.Edit, topic string, reading notation.Reading, service string) {
+	name := p.Key
 	if reading.Doubt != "" {
-		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Key), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, topic, name))
+		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Target()), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, topic, name))
 		r.in.warn("%s", doubt)
 		r.noteAmbiguity(p, topic, reading, doubt)
 	}
 	if name != reading.Key && reading.Key == "topic.produce" && reading.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
-		r.in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Key))
+		r.in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Target()))
 	}
 	if notation.MayMeanToday(name, reading.Key) {
-		r.in.words.limit = core.Pair{Key: name, Value: reading.Value}
+		r.in.words.limit = conf.ReadEdit(name, reading.Value)
 		r.in.warn("%s", limitReading(r.in.words.limit))
 	}
 	if reading.IsGrowthOfBroker() {
@@ -109,9 +114,9 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 	}
 	for _, t := range s.Input.link.topics {
 		for _, p := range writtenNames(t) {
-			r, _ := notation.Read(p.Key, p.Value)
-			if key := notation.RealKey(p.Key, r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
-				all = append(all, IgnoredKey{p.Key, key, true})
+			r, _ := notation.Read(p.Target(), p.Value)
+			if key := notation.RealKey(p.Target(), r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
+				all = append(all, IgnoredKey{p.Target(), key, true})
 			}
 		}
 	}
@@ -119,25 +124,25 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 }
 
 // writtenNames returns the names of [notation.WrittenOption], with the values that they gave their keys.
-func writtenNames(t link.FurtherTopic) (all []core.Pair) {
+func writtenNames(t link.FurtherTopic) (all conf.Edits) {
 	for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
 		if name, value, isPair := strings.Cut(written, ":"); isPair {
-			all = append(all, core.Pair{Key: name, Value: value})
+			all = append(all, conf.ReadEdit(name, value))
 		}
 	}
 	return all
 }
 
 // withAverages adds topic.peak.included for the topics that have an average throughput and a daily peak.
-func (r *reader) withAverages(settings []core.Pair) []core.Pair {
+func (r *reader) withAverages(settings conf.Edits) conf.Edits {
 	const peak = "topic.peak"
 	all, included := slices.Concat(r.in.Settings, settings), notation.PeakIncluded
-	if names.HasKey(all, included.Key) || !slices.ContainsFunc(all, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == peak }) {
+	if all.Has(included.Key) || !slices.ContainsFunc(all, func(p conf.Edit) bool { return p.Sets(conf.TopicPeak) }) {
 		return settings
 	}
 	for _, topic := range r.in.words.averages {
-		if (topic == "" || names.HasKey(all, peak, topic+peak)) && !names.HasKey(all, topic+included.Key) {
-			settings = append(settings, core.Pair{Key: topic + included.Key, Value: included.Value})
+		if (topic == "" || all.Has(peak, topic+peak)) && !all.Has(topic+included.Key) {
+			settings = append(settings, conf.ReadEdit(topic+included.Key, included.Value))
 		}
 	}
 	if r.in.words.averages == nil && len(r.in.tables()) > 0 {
@@ -147,30 +152,30 @@ func (r *reader) withAverages(settings []core.Pair) []core.Pair {
 }
 
 // shareTotals divides the settings that were typed as the sum of all topics. The peak of such a throughput is a sum too.
-func (r *reader) shareTotals(settings []core.Pair, typed map[int]core.Pair) []core.Pair {
+func (r *reader) shareTotals(settings conf.Edits, typed map[int]conf.Edit) conf.Edits {
 	isShared := false
 	for _, i := range slices.Sorted(maps.Keys(typed)) {
-		if r.in.words.equalTopics == 0 && totalIn(settings[i]) > 0 && names.HasKey(settings, UsedKey) { // its account divides the total
+		if r.in.words.equalTopics == 0 && totalIn(settings[i]) > 0 && settings.Has(UsedKey) { // its account divides the total
 			continue
 		}
 		settings[i] = r.shareOf(typed[i], settings[i])
-		isShared = isShared || settings[i].Key == "topic.produce"
+		isShared = isShared || settings[i].SetsUnnamed(conf.TopicProduce)
 	}
 	for i, p := range settings {
-		if _, isTotal := typed[i]; !isTotal && r.in.words.equalTopics > 0 && p.Key == "topic.peak" && isShared {
+		if _, isTotal := typed[i]; !isTotal && r.in.words.equalTopics > 0 && p.SetsUnnamed(conf.TopicPeak) && isShared {
 			settings[i] = r.shareOf(p, p)
 		}
 	}
-	return without(settings, func(p core.Pair) bool { return p == refusedTotal })
+	return without(settings, func(p conf.Edit) bool { return p == refusedTotal })
 }
 
 // shareOf returns the setting of each topic for a total. Only equal topics can share one.
-func (r *reader) shareOf(typed, total core.Pair) core.Pair {
+func (r *reader) shareOf(typed, total conf.Edit) conf.Edit {
 	count := r.in.words.equalTopics
 	if count == 0 {
 		return r.doubtTotal(typed, total)
 	}
-	switch total.Key {
+	switch total.Target() {
 	case "topic.produce", cluster.TotalKey:
 		total.Key = "topic.produce"
 		fallthrough
@@ -191,10 +196,10 @@ func (r *reader) shareOf(typed, total core.Pair) core.Pair {
 }
 
 // refusedTotal stands in for a total that cannot be divided, until it is removed.
-var refusedTotal = core.Pair{Key: "="}
+var refusedTotal = conf.Edit{Key: "="}
 
 // doubtTotal reports a total that would apply to each of several topics, and returns the setting to use.
-func (r *reader) doubtTotal(typed, total core.Pair) core.Pair {
+func (r *reader) doubtTotal(typed, total conf.Edit) conf.Edit {
 	count := len(r.in.Topics)
 	if r.in.Document != nil {
 		count = max(count, len(r.in.Document.Topics))
@@ -204,10 +209,10 @@ func (r *reader) doubtTotal(typed, total core.Pair) core.Pair {
 	}
 	switch {
 	case count < 2 || r.in.Selected != "":
-	case total.Key == "topic.keys": // its usual name is total.keys
-		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
-	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
-		name := names.InHints(total.Key, typed.Key)
+	case total.SetsUnnamed(conf.TopicKeys): // its usual name is total.keys
+		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Target()), total.Target())
+	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Target()):
+		name := names.InHints(total.Target(), typed.Target())
 		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
 		r.in.reject(invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
 		return refusedTotal
@@ -226,7 +231,7 @@ func (r *reader) topicsInFiles() (count int) {
 }
 
 // withOverhead adds one setting for the overheads of all names, each on top of the others. They are in hundredths of a percent.
-func withOverhead(settings []core.Pair, overheads map[string]int64) []core.Pair {
+func withOverhead(settings conf.Edits, overheads map[string]int64) conf.Edits {
 	if len(overheads) == 0 {
 		return settings
 	}
@@ -234,5 +239,5 @@ func withOverhead(settings []core.Pair, overheads map[string]int64) []core.Pair 
 	for _, share := range slices.Sorted(maps.Values(overheads)) {
 		factor = intmath.MulDivUp(factor, Whole+share, Whole)
 	}
-	return append(settings, core.Pair{Key: names.Overhead, Value: textfmt.Decimal(factor-Whole, 2) + "%"})
+	return append(settings, conf.Overhead.ToText(textfmt.Decimal(factor-Whole, 2)+"%"))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -21,7 +21,7 @@ var orders = Topic{
 func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 	asked, unknown := Printer{MayDelete: true}, orders
 	unknown.Unknown = "tiered storage"
-	for _, change := range []core.Pair{
+	for _, change := range []conf.Edit{
 		{Key: "retention.ms", Value: "4999"}, {Key: "retention.bytes", Value: "0"}, {Key: "segment.ms", Value: "1"},
 		{Key: "min.compaction.lag.ms", Value: "1"}, {Key: "delete.retention.ms", Value: "1"},
 		{Key: "remote.log.delete.on.disable", Value: "true"},
@@ -37,7 +37,7 @@ func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 		assert.False(t, allowed(asked, orders, ""), change)
 	}
 	compacted := Topic{Name: "state", Values: map[string]string{"cleanup.policy": "compact"}}
-	_, ok := Printer{}.Alter(compacted, "old records", core.Pair{Key: "cleanup.policy", Value: "compact,delete"})
+	_, ok := Printer{}.Alter(compacted, "old records", conf.Edit{Key: "cleanup.policy", Value: "compact,delete"})
 	assert.False(t, ok)
 	known := Broker{ID: new(int32(2))}
 	_, ok = Printer{}.RemoveSegments(known, []Cut{{Topic: orders}}, "old records")
@@ -49,7 +49,7 @@ func TestDeletingNeedsTheRequestTheStorageAndTheLoss(t *testing.T) {
 
 func TestWayBack(t *testing.T) {
 	const alter = "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name orders "
-	a, ok := Printer{}.Alter(orders, "", core.Pair{Key: "retention.ms", Value: "-1"}, core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
+	a, ok := Printer{}.Alter(orders, "", conf.Edit{Key: "retention.ms", Value: "-1"}, conf.Edit{Key: "message.timestamp.type", Value: "LogAppendTime"})
 	require.True(t, ok)
 	assert.Equal(t, []string{alter + "--add-config retention.ms=-1,message.timestamp.type=LogAppendTime"}, a.Commands)
 	assert.Equal(t, []string{alter + "--add-config retention.ms=5000 --delete-config message.timestamp.type"}, a.Undo)
@@ -57,7 +57,7 @@ func TestWayBack(t *testing.T) {
 
 	partly := orders
 	partly.Complete = false
-	a, _ = Printer{}.Alter(partly, "", core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"})
+	a, _ = Printer{}.Alter(partly, "", conf.Edit{Key: "message.timestamp.type", Value: "LogAppendTime"})
 	assert.Empty(t, a.Undo, "the topic may have an override that nobody has seen")
 	assert.Contains(t, a.Commands[0], "--describe")
 }

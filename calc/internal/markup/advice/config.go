@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/regexp"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
@@ -92,7 +93,7 @@ func configFlags(settings []Setting) (flags []string) {
 
 // Alter changes the configs of a topic. loss names the records that are deleted at most. ok is false if the rules forbid
 // the change.
-func (p Printer) Alter(t Topic, loss string, changes ...core.Pair) (a Advice, ok bool) {
+func (p Printer) Alter(t Topic, loss string, changes ...conf.Edit) (a Advice, ok bool) {
 	var settings []Setting
 	for _, c := range changes {
 		own, overridden := t.Overrides[c.Key]
@@ -220,7 +221,7 @@ const CreateKeepsExisting = "If a topic already exists, --create leaves it uncha
 type NewTopic struct {
 	Name, Partitions, Replicas string
 	Brokers                    [][]int32 // of each partition, or nil
-	Configs                    []core.Pair
+	Configs                    conf.Edits
 }
 
 // flags returns those of kafka-topics.sh after the name: the counts, and then each config. Kafka refuses counts beside an assignment.

@@ -37,7 +37,7 @@ type ScriptTopic struct {
 	Name string
 	// Cut is the lower retention limits that end, and Lasting all other configs. The restore removes the override of an Inherited limit.
 	Cut, Lasting []Setting
-	Enforced     []core.Pair   // the limits that Lasting brings into force without changing them
+	Enforced     conf.Edits    // the limits that Lasting brings into force without changing them
 	Waits        bool          // Lasting must follow a reassignment
 	Known        effect.Config // today's values
 

@@ -19,7 +19,7 @@ func TestOfInputsIsOfTheirConfigs(t *testing.T) {
 	with := func(in core.Input, most int) core.Input {
 		for range random.IntN(most + 1) {
 			p := settings[random.IntN(len(settings))]
-			_ = in.Set(p.Key, p.Value) // some are invalid on purpose
+			_ = in.Set(p.Target(), p.Value) // some are invalid on purpose
 		}
 		return in
 	}

@@ -7,20 +7,21 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 )
 
-func pairs(settings string) (all []core.Pair) {
+func pairs(settings string) (all conf.Edits) {
 	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		all = append(all, core.Pair{Key: key, Value: value})
+		all = append(all, conf.ReadEdit(key, value))
 	}
 	return all
 }
 
 func input(t *testing.T, settings string) (in core.Input) {
 	for _, p := range pairs(settings) {
-		require.NoError(t, in.Set(p.Key, p.Value))
+		require.NoError(t, in.Set(p.Target(), p.Value))
 	}
 	return in
 }

@@ -15,7 +15,7 @@ import (
 func shown(settings string) Config {
 	c := Config{}
 	for _, p := range pairs(settings) {
-		c[p.Key] = p.Value
+		c[p.Target()] = p.Value
 	}
 	return c
 }
@@ -187,8 +187,8 @@ func TestGuardsNoMisreadDefaultExpiresRecords(t *testing.T) {
 	} {
 		value, from, _ := Inherited(c.key, func(key string) (string, bool) { value, ok := shown(c.properties)[key]; return value, ok })
 		assert.Equal(t, c.want, value, c)
-		assert.Equal(t, c.from, from.Key+"="+from.Value, c)
-		assert.True(t, IsInheritedFrom(c.key, from.Key), c)
+		assert.Equal(t, c.from, from.Target()+"="+from.Value, c)
+		assert.True(t, IsInheritedFrom(c.key, from.Target()), c)
 	}
 	assert.False(t, IsInheritedFrom("retention.ms", "retention.ms"), "a broker ignores a topic config in its properties")
 	assert.False(t, IsInheritedFrom("retention.ms", "log.roll.ms"))
@@ -198,7 +198,7 @@ func TestGuardsNoMisreadDefaultExpiresRecords(t *testing.T) {
 func simulated(t *testing.T, settings string) *core.Answer {
 	var in core.Input
 	for _, p := range pairs(settings) {
-		require.NoError(t, in.Set(p.Key, strings.ReplaceAll(p.Value, "~", " ")))
+		require.NoError(t, in.Set(p.Target(), strings.ReplaceAll(p.Value, "~", " ")))
 	}
 	s, err := core.NewScenario(in)
 	require.NoError(t, err)

@@ -42,19 +42,19 @@ func MayKeepLess(key, from, to string) bool {
 
 // Inherited returns the value that a topic config gets from some broker settings, in Kafka's notation, and the setting that decides
 // it. If none does, or its value is invalid, isSet is false, and the result is Kafka's default.
-func Inherited(key string, broker func(key string) (string, bool)) (value string, from core.Pair, isSet bool) {
+func Inherited(key string, broker func(key string) (string, bool)) (value string, from conf.Edit, isSet bool) {
 	row, _, _ := core.SettingOf(key)
 	for _, s := range row.Inherits { // the finest unit comes first, and wins
 		text, ok := broker(s.Key)
 		if !ok {
 			continue
 		}
-		setting := core.Pair{Key: s.Key, Value: text}
+		setting := conf.Edit{Key: s.Key, Value: text}
 		// A number counts even if it is out of bounds, as a retention of 0 is, because an input keeps it too.
 		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 && row.Kind != core.KindWords {
 			return strconv.FormatInt(intmath.Mul(n, max(s.Unit, 1)), 10), setting, true
 		}
-		if in, err := setting.Alone(); err == nil {
+		if in, err := core.Alone(setting.Key, setting.Value); err == nil {
 			if value, ok := in.KafkaValue(key); ok {
 				return value, setting, true
 			}
@@ -62,11 +62,11 @@ func Inherited(key string, broker func(key string) (string, bool)) (value string
 	}
 	value, _ = core.Defaults().KafkaValue(key)
 	if len(row.Inherits) == 0 { // no broker setting stands for it, as for remote.storage.enable
-		return value, core.Pair{}, false
+		return value, conf.Edit{}, false
 	}
 	// Kafka has its default in the coarsest unit, which a setting in any unit replaces.
 	coarsest := row.Inherits[len(row.Inherits)-1]
-	from = core.Pair{Key: coarsest.Key, Value: value}
+	from = conf.Edit{Key: coarsest.Key, Value: value}
 	if n, err := strconv.ParseInt(value, 10, 64); err == nil {
 		from.Value = strconv.FormatInt(n/coarsest.Unit, 10)
 	}

@@ -58,7 +58,7 @@ func parsed(row *core.Setting, text string) any {
 			text = "-1"
 		}
 	}
-	switch value := (core.Pair{Key: row.Key, Value: text}).Parsed().(type) {
+	switch value := core.Parsed(row.Key, text).(type) {
 	case nil:
 		return text
 	case units.Ratio:

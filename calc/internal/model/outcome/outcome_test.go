@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/units"
@@ -65,15 +66,15 @@ func TestTheCauseOfAPeakBeforeAChange(t *testing.T) {
 
 func TestRemoteSegmentsOfAFixWithoutALimit(t *testing.T) {
 	var tiered core.Input
-	for _, p := range []core.Pair{{Key: "remote.storage.enable", Value: "true"}, {Key: "produce", Value: "1kB/s"}, {Key: "segment.ms", Value: "1d"}} {
-		require.NoError(t, tiered.Set(p.Key, p.Value))
+	for _, p := range []conf.Edit{{Key: "remote.storage.enable", Value: "true"}, {Key: "produce", Value: "1kB/s"}, {Key: "segment.ms", Value: "1d"}} {
+		require.NoError(t, tiered.Set(p.Target(), p.Value))
 	}
 	for key, want := range map[string]string{
 		"retention.bytes": "170 remote segments instead of 7",
 		"retention.ms":    "8800 remote segments within a year instead of 7",
 	} {
 		var segments outcome.RemoteSegments
-		segments.Add(tiered, 1, []core.Pair{{Key: "segment.ms", Value: "1h"}, {Key: key, Value: "-1"}})
+		segments.Add(tiered, 1, conf.Edits{{Key: "segment.ms", Value: "1h"}, conf.ReadEdit(key, "-1")})
 		assert.Equal(t, want, segments.Clause(), key)
 	}
 }

@@ -29,8 +29,8 @@ type segmentCounts struct{ before, after int64 }
 func (c segmentCounts) multiplies() bool { return c.before > 0 && c.after/2 >= c.before }
 
 // Add counts a topic, some number of times. The keys of its fix have no topic names.
-func (r *RemoteSegments) Add(topic core.Input, times int, fix []core.Pair) {
-	if !slices.ContainsFunc(fix, func(p core.Pair) bool { return p.Key == "segment.ms" || p.Key == "segment.bytes" }) {
+func (r *RemoteSegments) Add(topic core.Input, times int, fix conf.Edits) {
+	if !slices.ContainsFunc(fix, func(p conf.Edit) bool { return p.SetsUnnamed(conf.SegmentMs) || p.SetsUnnamed(conf.SegmentBytes) }) {
 		return
 	}
 	topic.Reset("skew") // the average partition stands for all
@@ -46,7 +46,7 @@ func (r *RemoteSegments) Add(topic core.Input, times int, fix []core.Pair) {
 }
 
 // AddLogs counts partitions that each receive some bytes per day, which are 0 if that is unknown.
-func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partitions int64, fix []core.Pair) {
+func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partitions int64, fix conf.Edits) {
 	if !before.TieredCopy() {
 		return
 	}
@@ -64,10 +64,10 @@ func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partit
 }
 
 // withLimits returns a config with the segment and retention settings of a fix, whose values are valid.
-func withLimits(log sim.LogConfig, fix []core.Pair) sim.LogConfig {
+func withLimits(log sim.LogConfig, fix conf.Edits) sim.LogConfig {
 	for _, p := range fix {
-		alone, _ := p.Alone()
-		switch p.Key {
+		alone, _ := core.Alone(p.Key, p.Value)
+		switch p.Target() {
 		case conf.SegmentMs.String():
 			log.SegmentMs = alone.Value(conf.SegmentMs)
 		case conf.SegmentBytes.String():
@@ -129,7 +129,7 @@ func roughly(n int64) string {
 }
 
 // RemoteSegmentsWith is [RemoteSegments.Clause] for one topic.
-func RemoteSegmentsWith(topic core.Input, fix []core.Pair) string {
+func RemoteSegmentsWith(topic core.Input, fix conf.Edits) string {
 	var r RemoteSegments
 	r.Add(topic, 1, fix)
 	return r.Clause()

@@ -13,12 +13,12 @@ import (
 
 // Comparable returns a changed scenario that lasts as long as the log's own. An illustration keeps its throughput.
 func (l *Log) Comparable(after core.Scenario) core.Scenario {
-	var settings []core.Pair
+	var settings conf.Edits
 	if l.Basis == Illustrated && !after.Input().HasThroughput() {
-		settings = append(settings, core.Pair{Key: "produce", Value: l.Scenario.Input().Text(conf.Produce)})
+		settings = append(settings, conf.Produce.ToText(l.Scenario.Input().Text(conf.Produce)))
 	}
 	if after.Horizon() < l.Scenario.Horizon() {
-		settings = append(settings, core.Pair{Key: "horizon", Value: l.Scenario.Horizon().Text()})
+		settings = append(settings, conf.Horizon.To(l.Scenario.Horizon()))
 	}
 	if longer, err := changed(after.Input(), settings...); err == nil { // otherwise it has too many events, and ends sooner
 		after = longer
@@ -31,7 +31,7 @@ func Lasting(s core.Scenario, horizon units.Millis) core.Scenario {
 	if s.Horizon() >= horizon {
 		return s
 	}
-	if longer, err := changed(s.Input(), core.Pair{Key: "horizon", Value: horizon.Text()}); err == nil {
+	if longer, err := changed(s.Input(), conf.Horizon.To(horizon)); err == nil {
 		return longer
 	}
 	return s

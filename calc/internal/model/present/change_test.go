@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -17,10 +18,10 @@ import (
 
 func planOf(t *testing.T, settings string) sim.Plan {
 	t.Helper()
-	var pairs []core.Pair
+	var pairs conf.Edits
 	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
-		pairs = append(pairs, core.Pair{Key: key, Value: value})
+		pairs = append(pairs, conf.ReadEdit(key, value))
 	}
 	s, err := changed(core.Input{}, pairs...)
 	require.NoError(t, err, settings)

@@ -6,6 +6,7 @@ package present
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
@@ -132,7 +133,7 @@ func (l *Log) illustrate(age units.Millis) bool {
 	default:
 		return false
 	}
-	illustrated, err := changed(s.Input(), core.Pair{Key: "produce", Value: units.RateOf(max(l.Daily, 1), units.Day).Text()})
+	illustrated, err := changed(s.Input(), conf.Produce.To(units.RateOf(max(l.Daily, 1), units.Day)))
 	if err == nil {
 		l.Scenario, l.Plan = illustrated, illustrated.Plan()
 	}
@@ -144,7 +145,7 @@ func perDay(size units.Bytes, time units.Millis) units.Bytes {
 }
 
 // changed returns the scenario of an input with other settings. An empty value unsets its key.
-func changed(in core.Input, settings ...core.Pair) (core.Scenario, error) {
+func changed(in core.Input, settings ...conf.Edit) (core.Scenario, error) {
 	for _, p := range settings {
 		in.Reset(p.Key)
 		if p.Value != "" {

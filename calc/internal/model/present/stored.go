@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // keepingAll are the settings under which a scenario starts with its measured size, whatever that is.
-var keepingAll = []core.Pair{
-	{Key: "retention.ms", Value: "-1"}, {Key: "retention.bytes", Value: "-1"}, {Key: "cleanup.policy", Value: "delete"},
-	{Key: "remote.storage.enable", Value: "false"}, {Key: "timestamps"}, {Key: "steps"}, {Key: "restart.all"}, {Key: "horizon", Value: "1s"},
+var keepingAll = conf.Edits{
+	conf.RetentionMs.To(units.Unlimited), conf.RetentionBytes.To(units.Unlimited), conf.CleanupPolicy.To(conf.Delete),
+	conf.RemoteStorageEnable.To(false), {Key: "timestamps"}, {Key: "steps"}, {Key: "restart.all"}, conf.Horizon.ToText("1s"),
 }
 
 // store makes the plan start with the entered size and age. It reports false if that log cannot be simulated.
@@ -24,21 +24,21 @@ func (l *Log) store(hasSize bool, age units.Millis, unexplained bool) bool {
 	active := min(config.MaxSegmentMs(), units.Millis(intmath.MulDiv(int64(units.Day), int64(config.SegmentBytes), int64(max(l.Daily, 1)))))
 	if config.TieredCopy() && local >= 0 && age > intmath.Add(local, active) {
 		age = 0 // the oldest record is in remote storage
-		settings = append(settings, core.Pair{Key: "oldest.record"})
+		settings = append(settings, conf.Edit{Key: "oldest.record"})
 	}
 	if age > 0 {
-		settings = append(settings, core.Pair{Key: "timestamp.shift"})
+		settings = append(settings, conf.Edit{Key: "timestamp.shift"})
 	}
 	if !hasSize {
 		size := l.Scenario.MeanBytes(age)
 		if config.RetentionBytes >= 0 {
 			size = min(size, intmath.Add(config.RetentionBytes, config.SegmentBytes/2))
 		}
-		settings = append(settings, core.Pair{Key: "skew"}, core.Pair{Key: "partition.size", Value: max(size, 1).Text()})
+		settings = append(settings, conf.Edit{Key: "skew"}, conf.PartitionSize.To(max(size, 1)))
 	}
 	if !in.HasThroughput() {
 		l.Daily, l.Outlook = 0, NoThroughput
-		settings = append(settings, core.Pair{Key: "produce", Value: "0"})
+		settings = append(settings, conf.Produce.ToText("0"))
 	}
 	kept, err := changed(in, settings...)
 	if err != nil {

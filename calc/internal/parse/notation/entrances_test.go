@@ -79,7 +79,7 @@ func valueOf(t *rapid.T, p core.Pair) any {
 func entrances(t *rapid.T, w written) map[string]core.Pair {
 	typed := link.Pairs{{Key: w.name, Value: w.text}}
 	var in scenario.Request
-	in.Settings = typed
+	in.Settings = typed.Edits()
 	arguments := scenario.Load(in)
 	require.Len(t, arguments.Input.Settings, 1)
 	require.Empty(t, arguments.Input.Warnings)
@@ -100,7 +100,7 @@ func entrances(t *rapid.T, w written) map[string]core.Pair {
 	pasted, err := sheet.Report(table, sheet.Corrections{})
 	require.NoError(t, err)
 	return map[string]core.Pair{
-		"argument": arguments.Input.Settings[0], "field": {Key: field.Key, Value: field.Value}, "link": {Key: w.key, Value: linked},
+		"argument": core.Pair{Key: arguments.Input.Settings[0].Target(), Value: arguments.Input.Settings[0].Value}, "field": {Key: field.Key, Value: field.Value}, "link": {Key: w.key, Value: linked},
 		"Markdown block": link.WithKeys(typed)[0], "cell": cell, "pasted cell": pasted.Rows[0].Settings[0], "Go API": {Key: w.key, Value: w.text},
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -22,7 +22,7 @@ func load(service, arguments string) *scenario.Scenario {
 	in := scenario.Request{ServiceID: service}
 	for argument := range strings.SplitSeq(arguments, "|") {
 		key, value, _ := strings.Cut(argument, "=")
-		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, conf.ReadEdit(key, value))
 	}
 	return scenario.Load(in)
 }
@@ -30,15 +30,15 @@ func load(service, arguments string) *scenario.Scenario {
 func settingsOf(s *scenario.Scenario) string {
 	var all []string
 	for _, p := range s.Input.Settings {
-		all = append(all, p.Key+"="+p.Value)
+		all = append(all, p.Target()+"="+p.Value)
 	}
 	return strings.Join(all, " ")
 }
 
 // isSilent reports whether the settings were read without a message.
 func isSilent(s *scenario.Scenario) bool {
-	return len(s.Input.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Input.Settings, func(p core.Pair) bool {
-		_, err := notation.Read(p.Key, p.Value)
+	return len(s.Input.Warnings)+len(s.InvalidGoals) == 0 && !slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool {
+		_, err := notation.Read(p.Target(), p.Value)
 		return err != nil
 	})
 }
@@ -165,6 +165,6 @@ func TestUnreadConfigsAreSettledPerTopic(t *testing.T) {
 	var in scenario.Request
 	in.Files = []cluster.File{{Name: "topics.csv", Data: []byte("Topic,Retention,Compacted?\na,1d,yes\nb,1d,no\nc,1d,yes")}}
 	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
-	in.Settings = []core.Pair{{Key: "a:cleanup.policy", Value: "compact"}}
+	in.Settings = conf.Edits{{Topic: "a", Key: "cleanup.policy", Value: "compact"}}
 	assert.Equal(t, []string{"c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
 }

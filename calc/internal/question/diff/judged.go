@@ -3,8 +3,8 @@ package diff
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/upload"
@@ -125,8 +125,8 @@ func (r *Result) namingUncounted(d brief.Draft) brief.Draft {
 func (r *Result) AsFixesOfFiles(fixes []brief.Fix) []brief.Fix {
 	fixes = slices.DeleteFunc(slices.Clone(fixes), func(f brief.Fix) bool { return r.IsRefused() || r.change.Refusal(f.Settings...) != "" })
 	for i, f := range fixes {
-		if slices.ContainsFunc(f.Settings[:min(len(f.Settings), 1)], func(p core.Pair) bool {
-			return p.Key != "placement" && (r.brokerChanges != nil || names.HasTopic(p.Key) || scenario.AffectsSize(p.Key) && !cluster.IsBrokerKey(p.Key))
+		if slices.ContainsFunc(f.Settings[:min(len(f.Settings), 1)], func(p conf.Edit) bool {
+			return p.Target() != "placement" && (r.brokerChanges != nil || p.Topic != "" || scenario.AffectsSize(p.Target()) && !cluster.IsBrokerKey(p.Target()))
 		}) {
 			fixes[i].Effect += "; set it in the files"
 		}

@@ -3,13 +3,11 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/question/remedy"
-	"github.com/partsize/partsize/calc/internal/question/why"
-
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/question/remedy"
+	"github.com/partsize/partsize/calc/internal/question/why"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -65,7 +63,7 @@ func (c *Cluster) changedShare() brief.Part {
 
 // namesInChange reports whether the change has more for a topic than the factor for all.
 func (c *Cluster) namesInChange(t cluster.TopicChange) bool {
-	hasOwnFactor := link.Pairs(c.Disks.Scenario.Input.Factors()).Get(t.Name+":throughput") != ""
+	hasOwnFactor := c.Disks.Scenario.Input.Factors().Get(t.Name+":throughput") != ""
 	return t.Was == nil || t.Log != t.Old || hasOwnFactor || !cluster.IsRescaled(t.Topic)
 }
 

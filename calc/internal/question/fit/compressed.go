@@ -3,7 +3,7 @@ package fit
 import (
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
@@ -16,13 +16,13 @@ type CompressedTopic struct {
 	// SizesRecords reports that the ratio also decides the size of the records that compaction keeps, so it must stay.
 	SizesRecords bool
 
-	compressed []core.Pair
+	compressed conf.Edits
 }
 
 // OnDisk returns the settings for the topic's throughput and its daily peak after compression. prefix precedes each key.
-func (t CompressedTopic) OnDisk(prefix string) (settings []core.Pair) {
+func (t CompressedTopic) OnDisk(prefix string) (settings conf.Edits) {
 	for _, p := range t.compressed {
-		settings = append(settings, core.Pair{Key: prefix + p.Key, Value: p.Value})
+		settings = append(settings, conf.ReadEdit(prefix+p.Key, p.Value))
 	}
 	return settings
 }
@@ -49,9 +49,9 @@ func Compressed(all *cluster.Description) (topics []CompressedTopic) {
 			return UnitsOfText(size).SettingUp(onDisk) + "/" + period
 		}
 		topic := CompressedTopic{Name: t.Name, Written: t.Produce.ShortText(), SizesRecords: cluster.LogOf(all, t).Compact}
-		topic.compressed = []core.Pair{{Key: "topic.produce", Value: compress(t.Produce)}}
+		topic.compressed = conf.Edits{conf.TopicProduce.ToText(compress(t.Produce))}
 		if peak, _ := DailyPeakOf(in); !peak.Zero() && !peak.Records() {
-			topic.compressed = append(topic.compressed, core.Pair{Key: "topic.peak", Value: compress(peak)})
+			topic.compressed = append(topic.compressed, conf.TopicPeak.ToText(compress(peak)))
 		}
 		topics = append(topics, topic)
 	}

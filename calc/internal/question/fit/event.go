@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -134,8 +133,8 @@ func (c *Cluster) onlyCuts() bool {
 	if !slices.EqualFunc(c.Disks.Scenario.Input.Files, today.Input.Files, func(a, b cluster.File) bool { return bytes.Equal(a.Data, b.Data) }) {
 		return false // no setting shows what else they change
 	}
-	isOther := func(p core.Pair) bool {
-		key := names.WithoutTopic(p.Key)
+	isOther := func(p conf.Edit) bool {
+		key := p.Key
 		return key != "horizon" && !strings.Contains(key, "retention.")
 	}
 	return !slices.ContainsFunc(slices.Concat(c.Disks.Scenario.SettingsSince(today), c.Disks.Scenario.DroppedSince(today)), isOther) && delta.OnlyLowersLimits()
@@ -180,7 +179,7 @@ func (c *Cluster) addPeakAfterHorizon(d *brief.Draft) {
 	if !cluster.HorizonChosen(description) || last <= c.result.Horizon || c.Disks.Again == nil || c.Fails() {
 		return
 	}
-	var restore []core.Pair
+	var restore conf.Edits
 	if cut := c.fromToday().Delta; cut != nil && cut.Cut.Ends() {
 		restore = append(restore, restoreAfter(cut.Cut.To-cut.Cut.From))
 	}

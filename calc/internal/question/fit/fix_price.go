@@ -4,8 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -15,13 +14,13 @@ import (
 // This file adds to the effect of a suggestion what it costs beside the disks.
 
 // WithRemoteSegments returns the effect of some settings, followed by the number of remote segments if they multiply it.
-func WithRemoteSegments(effect string, d *cluster.Description, settings []core.Pair) string {
+func WithRemoteSegments(effect string, d *cluster.Description, settings conf.Edits) string {
 	return brief.Fix{Effect: effect}.WithRemark("; ", remoteSegments(d, settings)).Effect
 }
 
 // remoteSegments returns that number as a clause, or "".
-func remoteSegments(d *cluster.Description, settings []core.Pair) string {
-	if !slices.ContainsFunc(settings, func(p core.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") }) {
+func remoteSegments(d *cluster.Description, settings conf.Edits) string {
+	if !slices.ContainsFunc(settings, func(p conf.Edit) bool { return strings.HasPrefix(p.Key, "segment.") }) {
 		return ""
 	}
 	var remote outcome.RemoteSegments
@@ -37,16 +36,16 @@ func remoteSegments(d *cluster.Description, settings []core.Pair) string {
 func RemoteSegmentsAfter(r provider.Request, f provider.Fix) string {
 	var remote outcome.RemoteSegments
 	for i, t := range r.Topics {
-		remote.Add(r.Input(i), 1, reaching(t.Name, append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...)))
+		remote.Add(r.Input(i), 1, reaching(t.Name, append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...)))
 	}
 	return remote.Clause()
 }
 
 // reaching returns those of some settings that apply to a topic, without its name.
-func reaching(topic string, settings []core.Pair) (own []core.Pair) {
+func reaching(topic string, settings conf.Edits) (own conf.Edits) {
 	for _, p := range settings {
-		if name := names.TopicOf(p.Key); name == "" || name == topic {
-			own = append(own, core.Pair{Key: names.WithoutTopic(p.Key), Value: p.Value})
+		if name := p.Topic; name == "" || name == topic {
+			own = append(own, conf.Edit{Key: p.Key, Value: p.Value})
 		}
 	}
 	return own

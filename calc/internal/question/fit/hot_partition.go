@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -11,8 +11,8 @@ import (
 )
 
 // AssumesEvenSpread reports whether a topic's throughput is spread evenly although the user's settings have no skew for it.
-func AssumesEvenSpread(t *cluster.Topic, settings []core.Pair) bool {
-	isTyped := func(p core.Pair) bool { return p.Key == "skew" || p.Key == t.Name+":skew" }
+func AssumesEvenSpread(t *cluster.Topic, settings conf.Edits) bool {
+	isTyped := func(p conf.Edit) bool { return p.SetsUnnamed(conf.Skew) || p.Target() == t.Name+":skew" }
 	return t.HasThroughput() && t.Skew.Kind == cluster.Even && !slices.ContainsFunc(settings, isTyped)
 }
 

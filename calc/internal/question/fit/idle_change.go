@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -17,7 +16,7 @@ func AddIdleChange(d *brief.Draft, before, after *scenario.Scenario, idle []stri
 	var changed explain.IdleChange
 	var reasons []brief.Part
 	for _, p := range after.SettingsSince(before) {
-		key := names.WithoutTopic(p.Key)
+		key := p.Key
 		if !slices.Contains(idle, key) {
 			return
 		}
@@ -60,10 +59,10 @@ func AddOverriddenChange(d *brief.Draft, changed *scenario.Scenario) {
 		d.Gaps = append(d.Gaps, gap.Gap{
 			Missing: fmt.Sprintf("the effect of %s", o.Changed), Next: gap.Do(fmt.Sprintf("remove %s from the change", o.Changed)), Aside: true, HasFix: true,
 		})
-		if o.Instead.Key == "" {
+		if o.Instead.Target() == "" {
 			continue
 		}
-		step := brief.Step{Type: o.Instead.Key + "=" + o.Instead.Value, For: "make this change with the topic config"}
+		step := brief.Step{Type: o.Instead.Target() + "=" + o.Instead.Value, For: "make this change with the topic config"}
 		if o.Deletes {
 			step.For = "make this change with the topic config; deletes records"
 		}

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -17,7 +16,7 @@ import (
 
 // AtLeast returns the settings that give each broker at least some space. A disk that is large enough keeps its size, if the input lists
 // the sizes. Otherwise all get the size of the largest.
-func (d Disks) AtLeast(perBroker units.Bytes) []core.Pair {
+func (d Disks) AtLeast(perBroker units.Bytes) conf.Edits {
 	each := units.Bytes(intmath.MulDivUp(int64(perBroker), 1, mostDirs(d.Scenario.WithoutAddedDir(d.Cluster))))
 	key, items, sizes := d.listedSizes()
 	if sizes == nil || slices.Max(sizes) <= each {
@@ -29,7 +28,7 @@ func (d Disks) AtLeast(perBroker units.Bytes) []core.Pair {
 			items[i] = item[:strings.LastIndexByte(item, ':')+1] + d.Scenario.SizeOnSale(each, d.Units.SettingUp)
 		}
 	}
-	return []core.Pair{{Key: key, Value: strings.Join(items, ",")}}
+	return conf.Edits{{Key: key, Value: strings.Join(items, ",")}}
 }
 
 // listedSizes returns the setting that has the size of each log directory or of each broker's disks, with its items and their sizes. Those are
@@ -38,7 +37,7 @@ func (d Disks) listedSizes() (key string, items []string, sizes []units.Bytes) {
 	if d.Scenario == nil || !d.hasUnequalDirs() {
 		return "", nil, nil
 	}
-	key, list := "log.dirs", link.Pairs(d.Scenario.Input.Settings).Get("log.dirs")
+	key, list := "log.dirs", d.Scenario.Input.Settings.Get("log.dirs")
 	if _, sizes = cluster.CutDirSizes(list); sizes == nil && d.Scenario.Input.Document != nil {
 		key, list = "disk", d.Scenario.Input.Document.Cluster.Get("disk")
 		sizes = planfile.DiskSizes(list)

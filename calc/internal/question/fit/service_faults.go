@@ -3,6 +3,7 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -126,7 +127,7 @@ func addLossOfAll(d *brief.Draft, r provider.Request, rows []provider.Row) {
 			continue
 		}
 		moved := provider.Request{Service: row.Service, Topics: r.Topics}
-		for _, p := range append(r.Given(), core.Pair{Key: "plan", Value: row.Verdict.Plan}) {
+		for _, p := range append(r.Given(), conf.Edit{Key: "plan", Value: row.Verdict.Plan}) {
 			_ = moved.Set(p.Key, p.Value) // an option that this service does not have changes no default
 		}
 		if losses := Losses(suspectsAt(&moved), d.Units); losses != nil {

@@ -40,11 +40,11 @@ func CutsRetention(r *provider.Request) bool {
 // KeptAfter returns the time that a fix leaves to the first topic that it changes, and that then misses its retention time. kept is nil if
 // there is no such topic. shorter reports that the topic has kept its records for longer without the fix.
 func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter bool) {
-	decidesTime := func(p core.Pair) bool {
-		return strings.HasSuffix(p.Key, "partitions") || strings.HasSuffix(p.Key, "retention.bytes")
+	decidesTime := func(p conf.Edit) bool {
+		return strings.HasSuffix(p.Target(), "partitions") || strings.HasSuffix(p.Target(), "retention.bytes")
 	}
 	changed := r
-	if !decidesTime(core.Pair{Key: f.Key}) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
+	if !decidesTime(conf.ReadEdit(f.Key, "")) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
 		return nil, false
 	}
 	for i := range r.Topics {

@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
+	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -35,7 +36,7 @@ func TestMissingUnit(t *testing.T) {
 		"disk=10": "10GB", "disk=90": "90GB", "disk=100": "100GB", "retention.bytes=4000": "4000GB",
 		"retention.ms=60001": "", "retention.ms=1000": "", "retention.ms=100": "", "retention.ms=-1": "", "retention.ms=7d": "", "partitions=7": "",
 	} {
-		_, got, _ := strings.Cut(fit.MissingUnit(pairs(setting)), "did you mean ")
+		_, got, _ := strings.Cut(fit.MissingUnit(link.Pairs(pairs(setting)).Edits()), "did you mean ")
 		assert.Equal(t, meant, strings.TrimSuffix(got, "?"), setting)
 	}
 }

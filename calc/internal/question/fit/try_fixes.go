@@ -1,17 +1,17 @@
 package fit
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
 // ToTry returns the steps for trying some settings on the topics whose throughput is inferred from their size.
-func ToTry(d *cluster.Description, settings []core.Pair, units format.Units) (steps []brief.Step) {
+func ToTry(d *cluster.Description, settings conf.Edits, units format.Units) (steps []brief.Step) {
 	for _, p := range settings {
-		name, key, isNamed := names.CutTopic(p.Key)
+		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
 		if row, _, known := core.SettingOf(key); !known || row.Own {
 			continue // hardware does not explain a size
 		}

@@ -3,7 +3,7 @@ package fit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -69,7 +69,7 @@ func roomWithoutRetention(all *cluster.Description, topics []int, progress func(
 	endless.Topics = slices.Clone(all.Topics)
 	for _, i := range topics {
 		t := &endless.Topics[i]
-		t.Settings = append(slices.Clip(t.Settings), core.Pair{Key: "retention.ms", Value: "-1"})
+		t.Settings = append(slices.Clip(t.Settings), conf.RetentionMs.To(units.Unlimited))
 	}
 	r, err := cluster.RunWorst(&endless, 0, progress)
 	if err != nil {

@@ -3,6 +3,7 @@ package fit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -52,7 +53,7 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 	quota := d.Units.SettingUp(outcome.Times(units.Bytes(u.Busiest), 2)) // with room to catch up after an outage
 	entry := brief.Entry{
 		Rank: brief.Risk, Status: u.status, Says: fact,
-		Fixes: []brief.Fix{{Settings: []core.Pair{{Key: upload.QuotaKey, Value: quota}}, Effect: explain.UploadsKeepUp}},
+		Fixes: []brief.Fix{{Settings: conf.Edits{conf.RemoteLogManagerCopyMaxBytesPerSecond.ToText(quota)}, Effect: explain.UploadsKeepUp}},
 	}
 	switch {
 	case u.status == brief.OK:
@@ -75,8 +76,8 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 
 // slowsUploads reports whether a change of a topic's segments leaves a broker behind with its uploads. Kafka lets one segment through
 // whatever the quota, so smaller segments can do that.
-func (d Disks) slowsUploads(name string, in core.Input, change []core.Pair) bool {
-	rolls := func(p core.Pair) bool { return p.Key == "segment.bytes" || p.Key == "segment.ms" }
+func (d Disks) slowsUploads(name string, in core.Input, change conf.Edits) bool {
+	rolls := func(p conf.Edit) bool { return p.SetsUnnamed(conf.SegmentBytes) || p.SetsUnnamed(conf.SegmentMs) }
 	if !in.IsSet(upload.QuotaKey) || !slices.ContainsFunc(change, rolls) {
 		return false
 	}

@@ -1,8 +1,8 @@
 package remedy
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -26,7 +26,7 @@ type bound struct {
 	holds   func(*Trial) bool
 }
 
-func (v *verifier) attemptAtBound(settings []core.Pair, b *bound) *Fix {
+func (v *verifier) attemptAtBound(settings conf.Edits, b *bound) *Fix {
 	change, changed := v.search.apply(settings)
 	if change == nil {
 		return nil
@@ -52,7 +52,7 @@ func (s *Search) hasOnlyBounds() bool {
 }
 
 // atBound returns an option with smaller segments. Under a size limit, they can delete records within the retention time.
-func (s *Search) atBound(setting core.Pair, b *bound) []Option {
+func (s *Search) atBound(setting conf.Edit, b *bound) []Option {
 	o := either(setting)
 	o.bound = b
 	if s.Log.RetentionBytes >= 0 && !s.Log.TieredCopy() {

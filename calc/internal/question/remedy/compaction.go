@@ -3,7 +3,7 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -13,30 +13,30 @@ import (
 
 // This file has the candidates for compacted topics.
 
-func (s *Search) cleanerOn() []core.Pair {
+func (s *Search) cleanerOn() conf.Edits {
 	enable := set("log.cleaner.enable", "true")
 	if key := s.CleanerKey(); key != enable.Key {
-		return []core.Pair{set(key, "1"), enable}
+		return conf.Edits{set(key, "1"), enable}
 	}
-	return []core.Pair{enable}
+	return conf.Edits{enable}
 }
 
 // EnableCleaner starts the log cleaner, which deletes the older values of each key.
 func EnableCleaner(s *Search) []Option {
-	return []Option{{attempts: [][]core.Pair{s.cleanerOn()}, needsSpace: true, loss: effect.Retained}}
+	return []Option{{attempts: []conf.Edits{s.cleanerOn()}, needsSpace: true, loss: effect.Retained}}
 }
 
 // cleanSooner tries to fit a compacted replica into some room. The last record of each key stays.
 func (s *Search) cleanSooner(room units.Bytes) (o Option) {
-	var base []core.Pair
+	var base conf.Edits
 	if k, _ := s.Simulated.Scenario.Compaction(); !k.Enabled {
 		base = s.cleanerOn()
-		o = Option{attempts: [][]core.Pair{base}, loss: effect.Retained}
+		o = Option{attempts: []conf.Edits{base}, loss: effect.Retained}
 	}
 	if outcome.KeysAssumed(s.Simulated) {
 		return o // cleaning sooner cannot be seen to help
 	}
-	settings := []core.Pair{s.smallerSegments(room / 16)}
+	settings := conf.Edits{s.smallerSegments(room / 16)}
 	if s.Log.MinCleanableRatio > sim.WholeRatio/5 {
 		settings = append(settings, set("min.cleanable.dirty.ratio", "0.2"))
 	}
@@ -53,13 +53,13 @@ func DeleteCompactedOnTime(s *Search) []Option {
 	limit := s.Log.RetentionMs
 	roll := s.rollFor(limit)
 	// Segments that fill within a fraction of the retention time leave no room for merging across it.
-	var small core.Pair
+	var small conf.Edit
 	if size := s.powerOfTwo("segment.bytes", s.Simulated.Scenario.MeanBytes(limit/10)); size < s.Log.SegmentBytes {
 		small = set("segment.bytes", size.Text())
 	}
 	o := Option{attempts: cumulative(s.lessDelay(s.Overstay())), needsSpace: true}
 	// Segments that expire before they may be cleaned are never merged.
-	o.attempts = append(o.attempts, []core.Pair{small}, []core.Pair{roll, set("min.compaction.lag.ms", limit.Text())})
+	o.attempts = append(o.attempts, conf.Edits{small}, conf.Edits{roll, set("min.compaction.lag.ms", limit.Text())})
 	return []Option{o}
 }
 
@@ -67,7 +67,7 @@ func DeleteCompactedOnTime(s *Search) []Option {
 func CompactSooner(s *Search) []Option {
 	k, stats, _ := s.Cleaner()
 	want := min(outcome.TimeFor(k.LiveBytes, s.Simulated.Scenario.MeanBytes(units.Day), units.Day), stats.LongestActive/2, units.Day)
-	var fixes []core.Pair
+	var fixes conf.Edits
 	for _, to := range []units.Millis{max(want, units.Hour), units.Hour, 10 * units.Minute} {
 		fixes = append(fixes, shorterTime("segment.ms", s.Log.SegmentMs, to))
 	}
@@ -93,7 +93,7 @@ func LargerDedupeBuffer(s *Search) []Option {
 	if k.Distribution != sim.UniqueKeys {
 		keys = min(keys, k.Keys)
 	}
-	var fixes []core.Pair
+	var fixes conf.Edits
 	for _, n := range []int64{keys / 2, keys + 1} {
 		if n > k.MapKeys {
 			fixes = append(fixes, set("log.cleaner.dedupe.buffer.size", s.roundUp(k.DedupeBufferFor(n))))

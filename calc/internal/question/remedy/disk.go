@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -43,7 +43,7 @@ func (s *Search) storeLess(room units.Bytes) (o Option) {
 		}
 	}
 	if outcome.FarAhead(s.Simulated, s.Log) {
-		o.attempts = append([][]core.Pair{{appendTime}}, o.attempts...)
+		o.attempts = append([]conf.Edits{{appendTime}}, o.attempts...)
 	}
 	if !s.Simulated.Scenario.SparseFiles() {
 		o.attempts = append(PreallocateLess(s)[0].attempts, o.attempts...)
@@ -53,7 +53,7 @@ func (s *Search) storeLess(room units.Bytes) (o Option) {
 
 // retainLess shortens the limit that the user set: the size limit if there is one, and otherwise the time. A new size limit
 // comes last.
-func (s *Search) retainLess(room units.Bytes) (attempts [][]core.Pair) {
+func (s *Search) retainLess(room units.Bytes) (attempts []conf.Edits) {
 	if outcome.LocalRetention(s.Log).Bytes < 0 {
 		attempts = either(s.timeLimits(room)...).attempts
 	}
@@ -70,7 +70,7 @@ func (s *Search) localKey(key string) string {
 
 // timeLimits returns retention times with which a replica should fit into some room, the longest first: for the average throughput,
 // for that of the busiest period, and with a quarter of the room to spare.
-func (s *Search) timeLimits(room units.Bytes) (limits []core.Pair) {
+func (s *Search) timeLimits(room units.Bytes) (limits conf.Edits) {
 	scenario := s.Simulated.Scenario
 	segment, _ := s.LargestSegment()
 	retained := func(room units.Bytes) units.Bytes { return room - room/100 - segment }
@@ -104,7 +104,7 @@ func (s *Search) timeLimits(room units.Bytes) (limits []core.Pair) {
 const wholeDaysFrom = 4 * units.Day
 
 // timeLimit returns the retention time, in whole hours or days, with which a replica keeps the writes of at most some time.
-func (s *Search) timeLimit(ms units.Millis) core.Pair {
+func (s *Search) timeLimit(ms units.Millis) conf.Edit {
 	ms -= limit.Window(s.Log, s.Simulated.Scenario.Broker().RetentionCheckInterval)
 	unit := units.Hour
 	if ms >= wholeDaysFrom {
@@ -112,16 +112,16 @@ func (s *Search) timeLimit(ms units.Millis) core.Pair {
 	}
 	ms -= ms % unit
 	if current := outcome.LocalRetention(s.Log).Ms; ms < unit || current >= 0 && ms >= current {
-		return core.Pair{}
+		return conf.Edit{}
 	}
 	return set(s.localKey("retention.ms"), ms.Text())
 }
 
 // sizeLimits returns attempts with the largest size limit that fits: alone, and with each of some further settings. Only the
 // last may leave less than three quarters of a replica to the retained data.
-func (s *Search) sizeLimits(further [][]core.Pair) (attempts [][]core.Pair) {
-	var wasteful []core.Pair
-	for _, settings := range append([][]core.Pair{nil}, further...) {
+func (s *Search) sizeLimits(further []conf.Edits) (attempts []conf.Edits) {
+	var wasteful conf.Edits
+	for _, settings := range append([]conf.Edits{nil}, further...) {
 		change, scenario := s.apply(settings)
 		if change == nil {
 			scenario = s.Simulated.Scenario
@@ -152,7 +152,7 @@ func LowerSizeLimit(s *Search) []Option {
 	l, _ := outcome.SizeLimitOf(s.Simulated)
 	share := max(0, brief.Limit(s.Goals.Limit()).Of(l.Dir.Size)-l.Dir.Others) / units.Bytes(max(1, l.Dir.Replicas))
 	segment := min(s.Log.SegmentBytes, s.powerOfTwo("segment.bytes", share/4))
-	return []Option{{attempts: s.sizeLimits([][]core.Pair{{set("segment.bytes", segment.Text())}})}}
+	return []Option{{attempts: s.sizeLimits([]conf.Edits{{set("segment.bytes", segment.Text())}})}}
 }
 
 // NameDisk proposes a size for a disk that has none yet.

@@ -3,7 +3,7 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -57,7 +57,7 @@ func unitOfRetention(t units.Millis) units.Millis {
 
 // withLongestTime raises the retention time of a fix for the disks, which is only an estimate. It returns any other fix as it is.
 func (v *verifier) withLongestTime(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p core.Pair) bool { return p.Key == v.search.localKey("retention.ms") })
+	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Target() == v.search.localKey("retention.ms") })
 	if i < 0 || !o.lastResort || !v.target.Kind.IsOfDisk() || fix.WorstAfter().Size == 0 {
 		return fix
 	}

@@ -3,7 +3,7 @@ package remedy
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -13,11 +13,11 @@ import (
 // withLargestLimit raises the size limit of a fix, which every partition can reach, to the largest one that fits at the known traffic.
 // It returns any other fix as it is.
 func (v *verifier) withLargestLimit(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p core.Pair) bool { return p.Key == v.search.localKey("retention.bytes") })
+	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Target() == v.search.localKey("retention.bytes") })
 	if i < 0 || v.search.Compare == nil || !v.target.Kind.IsOfDisk() || outcome.IsExample(v.search.Simulated) {
 		return fix
 	}
-	with := func(size units.Bytes) []core.Pair {
+	with := func(size units.Bytes) conf.Edits {
 		settings := slices.Clone(fix.Settings)
 		settings[i].Value = v.search.Units.SettingDown(size)
 		return settings

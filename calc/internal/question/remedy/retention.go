@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -13,7 +14,7 @@ var appendTime = set("message.timestamp.type", "LogAppendTime") //text:no
 
 // UseAppendTime replaces the producers' timestamps.
 func UseAppendTime(*Search) []Option {
-	return []Option{{attempts: [][]core.Pair{{appendTime}}, needsSpace: true}}
+	return []Option{{attempts: []conf.Edits{{appendTime}}, needsSpace: true}}
 }
 
 // DeleteOnTime shortens what keeps records past retention.ms.
@@ -27,7 +28,7 @@ func DeleteLocallyOnTime(s *Search) []Option {
 }
 
 // lessDelay returns a setting against each cause of an age, the largest first.
-func (s *Search) lessDelay(o *outcome.Overstay) (settings []core.Pair) {
+func (s *Search) lessDelay(o *outcome.Overstay) (settings conf.Edits) {
 	for _, c := range o.Causes {
 		switch {
 		case c.Kind == outcome.WholeSegments && c.Time > tolerated(o.Retention):
@@ -43,7 +44,7 @@ func (s *Search) lessDelay(o *outcome.Overstay) (settings []core.Pair) {
 
 // lessExcess returns a setting against each part that a replica stores on top of its retained data, the largest first. Each aims
 // at want bytes.
-func (s *Search) lessExcess(want units.Bytes) (settings []core.Pair) {
+func (s *Search) lessExcess(want units.Bytes) (settings conf.Edits) {
 	for _, c := range s.SizeCauses() {
 		switch c.Kind {
 		case outcome.WholeSegments:
@@ -59,11 +60,11 @@ func (s *Search) lessExcess(want units.Bytes) (settings []core.Pair) {
 }
 
 // segmentsWithin limits segments to want bytes. Where they outlast the retention time, it prefers [SegmentTime].
-func (s *Search) segmentsWithin(want units.Bytes) core.Pair {
+func (s *Search) segmentsWithin(want units.Bytes) conf.Edit {
 	retention := outcome.LocalRetention(s.Log).Ms
 	if size, _ := s.LargestSegment(); size > want && retention >= 0 && s.ActiveTime() > retention &&
 		s.Simulated.Scenario.MostBytes(SegmentTime(retention)) <= want {
-		if roll := s.rollFor(retention); !s.Refuses([]core.Pair{roll}) {
+		if roll := s.rollFor(retention); !s.Refuses(conf.Edits{roll}) {
 			return roll
 		}
 	}
@@ -71,22 +72,22 @@ func (s *Search) segmentsWithin(want units.Bytes) core.Pair {
 }
 
 // writesWithin shortens an interval, so that at most want bytes are written in it.
-func (s *Search) writesWithin(key string, interval units.Millis, want units.Bytes) core.Pair {
+func (s *Search) writesWithin(key string, interval units.Millis, want units.Bytes) conf.Edit {
 	volume := s.Simulated.Scenario.MostBytes(interval)
 	if volume <= want {
-		return core.Pair{}
+		return conf.Edit{}
 	}
 	return shorterTime(key, interval, outcome.TimeFor(want, volume, min(interval, s.Simulated.Timeline.Until())))
 }
 
 // earlierFirstCheck shortens the time after a start in which nothing is deleted.
-func (s *Search) earlierFirstCheck(want units.Bytes) core.Pair {
+func (s *Search) earlierFirstCheck(want units.Bytes) conf.Edit {
 	scenario := s.Simulated.Scenario
 	delay := scenario.Broker().InitialTaskDelay
 	retained, _ := s.Retained()
 	row, _, _ := core.SettingOf("log.initial.task.delay.ms")
 	if scenario.Version() < row.Since || scenario.MostBytes(delay)-retained <= want {
-		return core.Pair{}
+		return conf.Edit{}
 	}
 	return s.writesWithin(row.Key, delay, max(retained, want))
 }
@@ -94,15 +95,15 @@ func (s *Search) earlierFirstCheck(want units.Bytes) core.Pair {
 // RaiseSizeLimit makes room for the whole retention time.
 func RaiseSizeLimit(s *Search) []Option {
 	need := max(s.Simulated.Scenario.MeanBytes(s.Log.RetentionMs), s.Simulated.Scenario.MostBytes(s.Log.RetentionMs))
-	return []Option{{attempts: [][]core.Pair{{set("retention.bytes", s.roundUp(need))}}, needsSpace: true}}
+	return []Option{{attempts: []conf.Edits{{set("retention.bytes", s.roundUp(need))}}, needsSpace: true}}
 }
 
 // SegmentsWithinLimit makes segments smaller than the size limit.
 func SegmentsWithinLimit(s *Search) []Option {
 	limit := outcome.LocalRetention(s.Log).Bytes
-	o := Option{attempts: [][]core.Pair{{s.smallerSegments(limit / 8)}}}
+	o := Option{attempts: []conf.Edits{{s.smallerSegments(limit / 8)}}}
 	o.attempts = append(o.attempts, cumulative(s.lessExcess(limit/16))...)
-	o.attempts = append(o.attempts, []core.Pair{s.smallerSegments(limit / 2)})
+	o.attempts = append(o.attempts, conf.Edits{s.smallerSegments(limit / 2)})
 	return []Option{o}
 }
 
@@ -131,7 +132,7 @@ func StopGrowth(s *Search) []Option {
 	case s.Growth == outcome.GrowthUniqueKeys:
 		if given, _ := s.GivenRetention(); given != nil {
 			policy := set("cleanup.policy", "compact,delete")
-			limit.attempts = [][]core.Pair{{policy}, {policy, s.rollFor(s.Log.RetentionMs)}}
+			limit.attempts = []conf.Edits{{policy}, {policy, s.rollFor(s.Log.RetentionMs)}}
 		}
 	case s.Growth == outcome.GrowthNeverCleaned:
 		return []Option{either(set("min.cleanable.dirty.ratio", "0.5"))}
@@ -147,10 +148,10 @@ func StopGrowth(s *Search) []Option {
 			return []Option{either(set(key, faster))}
 		}
 	case s.Growth == outcome.GrowthNoRetention:
-		limit.attempts = [][]core.Pair{{set("retention.ms", "7d")}}
+		limit.attempts = []conf.Edits{{set("retention.ms", "7d")}}
 		limit.caveat = explain.OnlyTheDefault
 	case s.Growth == outcome.GrowthNoPolicy:
-		limit.attempts = [][]core.Pair{{set("cleanup.policy", "delete")}}
+		limit.attempts = []conf.Edits{{set("cleanup.policy", "delete")}}
 	}
 	return []Option{limit}
 }

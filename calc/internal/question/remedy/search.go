@@ -5,6 +5,7 @@ package remedy
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -63,11 +64,11 @@ type Search struct {
 	Units  format.Units
 
 	// Try simulates changed settings. s is the scenario of the outcome with them. It returns nil if that fails or is canceled.
-	Try func(s core.Scenario, change []core.Pair) *Trial
+	Try func(s core.Scenario, change conf.Edits) *Trial
 	// Compare returns the verdict of a comparison on changed settings. It may be nil.
-	Compare func(change []core.Pair) infer.LimitProbe
+	Compare func(change conf.Edits) infer.LimitProbe
 	// Refuses reports whether the service does not accept a change.
-	Refuses        func(change []core.Pair) bool
+	Refuses        func(change conf.Edits) bool
 	KeepsRetention bool  // the topic gets no advice on its retention
 	Paused         bool  // retention does not run on one of its replicas, so it gets no lower limit
 	Topics         int64 // that each trial simulates
@@ -92,8 +93,8 @@ type Candidates func(*Search) []Option
 
 // Option is one approach to a finding. Unless it is the hardware, it yields at most one fix.
 type Option struct {
-	attempts   [][]core.Pair // from the smallest change to the largest; a pair without a value is left out
-	preferred  []core.Pair   // precedes the attempts, but only if it adds no finding and hardly raises the peak; may be nil
+	attempts   []conf.Edits // from the smallest change to the largest; a pair without a value is left out
+	preferred  conf.Edits   // precedes the attempts, but only if it adds no finding and hardly raises the peak; may be nil
 	hardware   bool
 	bound      *bound      // for a topic without a throughput
 	inOrder    bool        // the first attempt that passes is taken, even if a later one has fewer side effects
@@ -105,7 +106,7 @@ type Option struct {
 
 // Fix is a change that Kafka and the service accept, that removes its finding, and that causes no more severe one.
 type Fix struct {
-	Settings []core.Pair
+	Settings conf.Edits
 	Change   effect.Effect
 	After    *Trial // nil for the hardware and for a bound, which have an Effect
 	Effect   brief.Part
@@ -134,12 +135,14 @@ func (f *Fix) WorstAfter() usage.Case {
 }
 
 // OnlyHorizon reports whether the fix changes only the simulated time.
-func (f *Fix) OnlyHorizon() bool { return len(f.Settings) == 1 && f.Settings[0].Key == "horizon" }
+func (f *Fix) OnlyHorizon() bool {
+	return len(f.Settings) == 1 && f.Settings[0].SetsUnnamed(conf.Horizon)
+}
 
 // ChangesKafka reports whether the fix has a Kafka config, as opposed to hardware or the simulation itself.
 func (f *Fix) ChangesKafka() bool {
-	return slices.ContainsFunc(f.Settings, func(p core.Pair) bool {
-		row, _, known := core.SettingOf(p.Key)
+	return slices.ContainsFunc(f.Settings, func(p conf.Edit) bool {
+		row, _, known := core.SettingOf(p.Target())
 		return known && !row.Own
 	})
 }

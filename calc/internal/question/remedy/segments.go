@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/sim"
@@ -25,7 +25,7 @@ func LargerIndex(s *Search) []Option {
 	index := set("segment.index.bytes", s.indexSizeFor(s.Log.SegmentBytes).Text())
 	// Segments that are no longer cut short may keep records for too long.
 	roll := s.rollFor(s.Log.RetentionMs)
-	return []Option{{attempts: [][]core.Pair{{index}, {index, roll}}, needsSpace: true}}
+	return []Option{{attempts: []conf.Edits{{index}, {index, roll}}, needsSpace: true}}
 }
 
 // FewerMaps proposes larger segments, and more brokers.
@@ -50,7 +50,7 @@ func FewerSegments(s *Search) []Option {
 func (s *Search) largerSegments(factor int64) (o Option) {
 	o.preferred = s.defaultRoll()
 	for _, times := range []int64{2 * factor, 8 * factor} {
-		var attempt []core.Pair
+		var attempt conf.Edits
 		size, _ := s.LargestSegment()
 		// Larger segments than Kafka's default are valid, but leave no margin below the 2 GiB limit of file positions.
 		if want := s.powerOfTwo("segment.bytes", min(outcome.Times(size, times), units.GiB)); want > s.Log.SegmentBytes {
@@ -73,13 +73,13 @@ func (s *Search) largerSegments(factor int64) (o Option) {
 }
 
 // defaultRoll returns Kafka's default for the setting that rolls most segments, or nil if that setting is no lower.
-func (s *Search) defaultRoll() []core.Pair {
+func (s *Search) defaultRoll() conf.Edits {
 	const segmentBytes, segmentMs = units.GiB, 7 * units.Day
 	switch key := s.MainRollKey(); {
 	case key == "segment.bytes" && s.Log.SegmentBytes < segmentBytes:
-		return []core.Pair{set(key, segmentBytes.Text())}
+		return conf.Edits{set(key, segmentBytes.Text())}
 	case key == "segment.ms" && s.Log.SegmentMs < segmentMs:
-		return []core.Pair{set(key, segmentMs.Text())}
+		return conf.Edits{set(key, segmentMs.Text())}
 	}
 	return nil
 }
@@ -87,7 +87,7 @@ func (s *Search) defaultRoll() []core.Pair {
 // PreallocateLess shrinks the files that Kafka creates at their full length, the largest first.
 func PreallocateLess(s *Search) []Option {
 	size, _ := s.LargestSegment()
-	settings := []core.Pair{{}, set("preallocate", "false")}
+	settings := conf.Edits{{}, set("preallocate", "false")}
 	if index := max(s.indexSizeFor(min(size, s.Peak.Log.Bytes)), units.MiB/4); index < s.Log.SegmentIndexBytes {
 		settings[0] = set("segment.index.bytes", index.Text())
 	}

@@ -4,6 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -13,18 +14,18 @@ import (
 
 // This file builds attempts, and rounds their values.
 
-func set(key, value string) core.Pair { return core.Pair{Key: key, Value: value} }
+func set(key, value string) conf.Edit { return conf.Edit{Key: key, Value: value} }
 
 // either returns an option that tries each fix on its own.
-func either(fixes ...core.Pair) (o Option) {
+func either(fixes ...conf.Edit) (o Option) {
 	for _, fix := range fixes {
-		o.attempts = append(o.attempts, []core.Pair{fix})
+		o.attempts = append(o.attempts, conf.Edits{fix})
 	}
 	return o
 }
 
 // cumulative returns attempts with the first setting, then the first two, and so on. Each starts with base.
-func cumulative(settings []core.Pair, base ...core.Pair) (attempts [][]core.Pair) {
+func cumulative(settings conf.Edits, base ...conf.Edit) (attempts []conf.Edits) {
 	for _, p := range settings {
 		if p.Value != "" {
 			base = append(slices.Clone(base), p)
@@ -41,9 +42,9 @@ func SegmentTime(retention units.Millis) units.Millis { return RoundTime(tolerat
 func tolerated(retention units.Millis) units.Millis { return max(retention/10, outcome.Negligible/3) }
 
 // rollFor returns the segment.ms for a retention time, unless the current one is as short.
-func (s *Search) rollFor(retention units.Millis) core.Pair {
+func (s *Search) rollFor(retention units.Millis) conf.Edit {
 	if retention < 0 {
-		return core.Pair{}
+		return conf.Edit{}
 	}
 	return shorterTime("segment.ms", s.Log.SegmentMs, SegmentTime(retention))
 }
@@ -70,7 +71,7 @@ func RoundTime(most units.Millis) (round units.Millis) {
 
 // shorterTime returns a fix that lowers a duration to a round value of about want. The fix is empty if it would not
 // lower the duration, or if want is so short that it is valid but impractical.
-func shorterTime(key string, current, want units.Millis) core.Pair {
+func shorterTime(key string, current, want units.Millis) conf.Edit {
 	shortest := units.Second
 	if key == "segment.ms" {
 		shortest = 5 * units.Second
@@ -78,7 +79,7 @@ func shorterTime(key string, current, want units.Millis) core.Pair {
 	if to := max(RoundTime(want), shortest); to < current && want >= shortest/3 {
 		return set(key, to.Text())
 	}
-	return core.Pair{}
+	return conf.Edit{}
 }
 
 // powerOfTwo returns the largest power of two that is at most want, raised to the least value that a fix may set.
@@ -119,9 +120,9 @@ func (s *Search) roundUp(b units.Bytes) string {
 }
 
 // smallerSegments returns a fix that limits segments to want bytes: by size or, below the minimum size, by time.
-func (s *Search) smallerSegments(want units.Bytes) core.Pair {
+func (s *Search) smallerSegments(want units.Bytes) conf.Edit {
 	if size, _ := s.LargestSegment(); size <= want {
-		return core.Pair{}
+		return conf.Edit{}
 	}
 	if size := s.powerOfTwo("segment.bytes", want); size <= want && size >= s.Simulated.Scenario.LargestAppend() {
 		return set("segment.bytes", size.Text())

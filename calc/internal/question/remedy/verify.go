@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -51,7 +52,7 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			fix = v.withLongestTime(fix, o)
 			all = append(all, *fix)
-			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p core.Pair) bool { return p.Key == "disk" })
+			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p conf.Edit) bool { return p.SetsUnnamed(conf.Disk) })
 			configured = configured || fix.ChangesKafka() && !needsLargerDisk
 		}
 	}
@@ -98,7 +99,7 @@ func (v *verifier) raisesPeak(fix *Fix) bool {
 }
 
 // attempt returns a candidate as a fix, or nil if it does not pass.
-func (v *verifier) attempt(settings []core.Pair, o Option) *Fix {
+func (v *verifier) attempt(settings conf.Edits, o Option) *Fix {
 	if o.bound != nil {
 		return v.attemptAtBound(settings, o.bound)
 	}
@@ -121,13 +122,13 @@ func (v *verifier) attempt(settings []core.Pair, o Option) *Fix {
 
 // apply returns the settings that change something, and the scenario with them. There are none if Kafka or the service would
 // refuse them, or if they must not be advised.
-func (s *Search) apply(settings []core.Pair) (change []core.Pair, changed core.Scenario) {
+func (s *Search) apply(settings conf.Edits) (change conf.Edits, changed core.Scenario) {
 	in := s.Simulated.Scenario.Input()
 	for _, p := range settings {
-		if given, _ := in.Given(p.Key); p.Value == "" || p.Value == given || p.Key != "horizon" && p.Value == in.Get(p.Key) {
+		if given, _ := in.Given(p.Target()); p.Value == "" || p.Value == given || !p.SetsUnnamed(conf.Horizon) && p.Value == in.Get(p.Target()) {
 			continue
 		}
-		if s.KeepsRetention && keyset.RetentionAndPolicy.Has(p.Key) || in.Set(p.Key, p.Value) != nil {
+		if s.KeepsRetention && keyset.RetentionAndPolicy.Has(p.Target()) || in.Set(p.Target(), p.Value) != nil {
 			return nil, changed
 		}
 		change = append(change, p)
@@ -146,7 +147,7 @@ func retainsLess(before, after sim.LogConfig) bool {
 }
 
 // run simulates a change, unless the budget is used up.
-func (v *verifier) run(s core.Scenario, change []core.Pair) *Trial {
+func (v *verifier) run(s core.Scenario, change conf.Edits) *Trial {
 	if v.trials == 0 || v.search.cost(s) > v.events {
 		v.exhausted = true
 		return nil
@@ -157,7 +158,7 @@ func (v *verifier) run(s core.Scenario, change []core.Pair) *Trial {
 }
 
 // trial simulates some settings, or returns nil. resolved reports that the finding is gone.
-func (v *verifier) trial(settings []core.Pair) (fix *Fix, resolved bool) {
+func (v *verifier) trial(settings conf.Edits) (fix *Fix, resolved bool) {
 	change, s := v.search.apply(settings)
 	if change == nil {
 		return nil, false
@@ -206,10 +207,10 @@ func (v *verifier) isWorse(fix *Fix) bool {
 
 // sinceToday returns the effect of a change on the running topic. asked is its effect on the settings that were asked about,
 // which may keep records that do not exist yet.
-func (s *Search) sinceToday(asked effect.Effect, change []core.Pair) effect.Effect {
+func (s *Search) sinceToday(asked effect.Effect, change conf.Edits) effect.Effect {
 	today := effect.ConfigOf(s.Today)
 	planned := effect.ConfigOf(s.Simulated.Scenario.Input())
-	isWhatIf := func(p core.Pair) bool { return today[p.Key] != planned[p.Key] }
+	isWhatIf := func(p conf.Edit) bool { return today[p.Target()] != planned[p.Target()] }
 	if !slices.ContainsFunc(change, isWhatIf) {
 		return asked
 	}

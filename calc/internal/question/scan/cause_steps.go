@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -190,7 +190,7 @@ func (a *adviser) rollSegments(c *cause) *FirstStep {
 func (a *adviser) compactSooner(c *cause, key string, value units.Millis) *FirstStep {
 	t, p := c.topic, a.planner
 	loss := fmt.Sprintf("the older values of each key of %s", t.Name)
-	change, allowed := p.model.alterTopic(p.printer(), p.model.adviceOn(t.Topic), loss, core.Pair{Key: key, Value: strconv.FormatInt(int64(value), 10)})
+	change, allowed := p.model.alterTopic(p.printer(), p.model.adviceOn(t.Topic), loss, conf.Edit{Key: key, Value: strconv.FormatInt(int64(value), 10)})
 	// Compaction deletes older values, so the rules for a deletion apply: the topic's storage must be known, and no output that was
 	// skipped or only guessed to be this broker's may affect it.
 	if !allowed || a.result.model.readingObstacle(t) != "" {

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	sums "github.com/partsize/partsize/calc/internal/model/usage"
@@ -30,10 +29,10 @@ type Logs struct {
 type Lender struct{ memos sync.Map }
 
 // Logs returns the logs of a cluster under the settings of any question. They continue at their mean traffic.
-func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings []core.Pair) *Logs {
+func (l *Lender) Logs(c *estimate.Cluster, inv *inventory.Inventory, settings conf.Edits) *Logs {
 	memo, _ := l.memos.LoadOrStore(c, new(Memo))
-	settings = slices.DeleteFunc(slices.Clone(settings), func(p core.Pair) bool {
-		name, key, scoped := names.CutTopic(p.Key)
+	settings = slices.DeleteFunc(slices.Clone(settings), func(p conf.Edit) bool {
+		name, key, scoped := p.Topic, p.Key, p.Topic != ""
 		// The other question may plan topics and disks that the cluster does not have. Only the logs are lent, so neither matters here.
 		isOfUnknownTopic := scoped && c.Topic(name) == nil
 		return !Accepts(key) || key == "disk" || isOfUnknownTopic

@@ -3,8 +3,8 @@ package scan
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/inventory"
@@ -65,7 +65,7 @@ func (m *model) hasToday(t *snapshot.Topic, key, value string) bool {
 		}
 	}
 	if shown == nil { // m.own has the user's settings, such as orders:cleanup.policy=delete
-		return slices.Contains(m.own[t.Name], core.Pair{Key: key, Value: value})
+		return slices.Contains(m.own[t.Name], conf.Edit{Key: key, Value: value})
 	}
 	// All sources must agree. "" is Kafka's default, and so equals value.
 	return !slices.ContainsFunc(shown, func(other string) bool { return other != "" && other != value })

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -380,7 +380,7 @@ func (r *Result) addBars(d *brief.Draft, own *brief.Entry, prices money.Prices) 
 	needsLargerDisk := tooFull && !hasFault && !isGuess
 	hasOtherAdvice := r.Failure != nil || r.Target != nil // the recovery steps, or the options of --free
 	if needsLargerDisk && !hasOtherAdvice {
-		own.Fixes = []brief.Fix{{Settings: []core.Pair{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Horizon(r.Horizon))}}
+		own.Fixes = []brief.Fix{{Settings: conf.Edits{r.diskFix()}, Effect: fmt.Sprintf("per broker; stays within %s for %s", d.Limit, format.Horizon(r.Horizon))}}
 		if _, needed := r.diskSizes(); needed < r.largestDisk() {
 			own.Fixes[0] = own.Fixes[0].WithRemark("; ", "a smaller size would shrink a disk")
 		}

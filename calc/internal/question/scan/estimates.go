@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -112,14 +113,14 @@ func (m *model) needsAges(t *topic) bool {
 
 // exceedsSettings reports whether a topic is larger than its throughput and key count allow, and no date shows why. Its
 // retention or compaction may then not work.
-func (t *topic) exceedsSettings(r *resolver, settings []core.Pair, cache *infer.Cache) bool {
+func (t *topic) exceedsSettings(r *resolver, settings conf.Edits, cache *infer.Cache) bool {
 	hasOnlyRate := t.rate.Mean > 0 && t.estimate.Oldest == nil
 	if !hasOnlyRate || t.bytes == 0 || !t.planned.limitKnown() || t.today.log.Compact && t.keyBytes == 0 {
 		return false
 	}
 	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}
 	for _, p := range settings {
-		if keyset.CompactedContent.Has(p.Key) {
+		if keyset.CompactedContent.Has(p.Target()) {
 			measure.Input.Apply(p)
 		}
 	}
@@ -134,10 +135,10 @@ func (t *topic) exceedsSettings(r *resolver, settings []core.Pair, cache *infer.
 }
 
 // whenMeasured returns the settings that explain a topic's size. A setting is a what-if only if the files show the real value.
-func (r *resolver) whenMeasured(t *topic, settings []core.Pair) (in core.Input) {
+func (r *resolver) whenMeasured(t *topic, settings conf.Edits) (in core.Input) {
 	r.inv.Apply(&in, r.topics[t.Name])
 	for _, p := range settings {
-		if row, _, _ := core.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
+		if row, _, _ := core.SettingOf(p.Target()); !row.Own && !t.KnowsConfig(row.Key) {
 			in.Apply(p)
 		}
 	}

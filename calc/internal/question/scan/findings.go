@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/stable"
@@ -127,7 +128,7 @@ func affected[T ~int64](t *topic, symptom func(*partition) T) (which string, wor
 	return fmt.Sprintf("%d of %d partitions", count, len(t.partitions)), worst
 }
 
-var logAppendTime = core.Pair{Key: "message.timestamp.type", Value: "LogAppendTime"}
+var logAppendTime = conf.MessageTimestampType.To(conf.LogAppendTime)
 
 // oldTimestamps returns the finding for a topic whose new records are already older than retention.ms, or nil.
 func (m *model) oldTimestamps(t *topic) *Finding {
@@ -169,7 +170,7 @@ func (m *model) retentionBlocked(t *topic) *Finding {
 		// A limit keeps the producers' timestamps, but helps only if it is stricter than today's, and would have rejected these records.
 		// The limit that is advised is 1 h, and older brokers lack the config.
 		if limit := t.today.log.TimestampAfterMax; limit > units.Hour && p.ahead > units.Hour && t.today.version >= afterMaxSince {
-			fix, effect = core.Pair{Key: "message.timestamp.after.max.ms", Value: "3600000"}, "This command rejects new records that are over 1 h ahead."
+			fix, effect = conf.MessageTimestampAfterMaxMs.ToText("3600000"), "This command rejects new records that are over 1 h ahead."
 		}
 		f.Next = "The blocked segments stay; --free SIZE shows how to delete them. Fix the producer's timestamps."
 		if !t.today.log.LogAppendTime { // otherwise brokers already set the timestamps, and neither fix changes anything
@@ -328,7 +329,7 @@ func (t *topic) fasterRoll() units.Millis {
 func (t *topic) remoteSegmentsWith(roll units.Millis) string {
 	var remote outcome.RemoteSegments
 	for i := range t.partitions {
-		remote.AddLogs(t.today.log, written(t.partitions[i].rate.Mean, units.Day), 1, []core.Pair{{Key: "segment.ms", Value: roll.Text()}})
+		remote.AddLogs(t.today.log, written(t.partitions[i].rate.Mean, units.Day), 1, conf.Edits{conf.SegmentMs.To(roll)})
 	}
 	if clause := remote.Clause(); clause != "" {
 		return fmt.Sprintf("If that setting stays, topic %s gets %s.", t.Name, clause)
@@ -445,7 +446,7 @@ func (m *model) metadataFindings() []Finding {
 	if check == nil || !render.Unsafe(check) {
 		return nil
 	}
-	fix := []core.Pair{{Key: "retention.ms", Value: "-1"}}
+	fix := conf.Edits{conf.RetentionMs.To(units.Unlimited)}
 	// The input may not show the topic, and the command then needs only its name. check.Least is the shortest retention that is safe.
 	t := cmp.Or(m.Topic(core.MetadataTopicName), &snapshot.Topic{Name: core.MetadataTopicName})
 	longer := advice.Setting{Key: "retention.ms", Before: m.TopicConfig(t)["retention.ms"], After: strconv.FormatInt(int64(check.Least.Advised), 10)}
@@ -454,7 +455,7 @@ func (m *model) metadataFindings() []Finding {
 		fix[0].Value = longer.After
 	}
 	if check.Config.Log.RetentionBytes >= 0 { // a size limit deletes metadata of any age
-		fix = append(fix, core.Pair{Key: "retention.bytes", Value: "-1"})
+		fix = append(fix, conf.RetentionBytes.To(units.Unlimited))
 	}
 	all := []Finding{{
 		ID: MetadataAtRisk, Topic: new(core.MetadataTopicName), Title: "Remote segments can outlive their metadata",

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/units"
@@ -43,17 +43,17 @@ type change struct {
 
 func (c *change) isByOffset() bool { return c.starts != nil }
 
-func (c *change) setting() core.Pair {
-	return core.Pair{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
+func (c *change) setting() conf.Edit {
+	return conf.Edit{Key: c.key, Value: strconv.FormatInt(c.value, 10)}
 }
 
 // whatIf returns the setting of Partsize that has the effect of a config change.
-func (c *change) whatIf() core.Pair {
+func (c *change) whatIf() conf.Edit {
 	key := c.topic.Name + ":" + c.key
 	if strings.HasSuffix(c.key, ".ms") {
-		return core.Pair{Key: key, Value: units.Millis(c.value).Text()}
+		return conf.ReadEdit(key, units.Millis(c.value).Text())
 	}
-	return core.Pair{Key: key, Value: units.Bytes(c.value).ShortText()}
+	return conf.ReadEdit(key, units.Bytes(c.value).ShortText())
 }
 
 func (c *change) lostHistory() units.Millis { return max(c.history-c.safe, 0) }

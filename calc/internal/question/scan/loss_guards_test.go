@@ -32,7 +32,7 @@ func TestGuardsAReplayGetsASizeLimit(t *testing.T) {
 		g.partition.Newest.Timestamp -= lag
 		options := g.ask(t, 20*GiB).Free
 		require.Len(t, options, 1, lag)
-		assert.Equal(t, want, options[0].Settings[0].Key, lag)
+		assert.Equal(t, want, options[0].Settings[0].Target(), lag)
 	}
 }
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -191,7 +191,7 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 	}
 	step.typed = a.result.freeStep(a.d, step.free)
 	for _, s := range o.Settings {
-		step.Settings = append(step.Settings, s.Key+"="+s.Value)
+		step.Settings = append(step.Settings, s.Target()+"="+s.Value)
 	}
 	return step
 }
@@ -203,7 +203,7 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 		return w.Say("deleting the expired records of %s", o.Topics[0])
 	}
 	// A setting is TOPIC:key=value, or PARTITION@BROKER:move=BROKER:PATH.
-	name, key, _ := names.CutTopic(o.Settings[0].Key)
+	name, key, _ := o.Settings[0].Topic, o.Settings[0].Key, o.Settings[0].Topic != ""
 	value := o.Settings[0].Value
 	switch {
 	case o.Kind == KindMove && len(o.Settings) > 1:
@@ -214,7 +214,7 @@ func (a *adviser) doing(o *Option) brief.Phrase {
 	case len(o.Settings) > 1:
 		return w.Say("lowering the local retention of %s", topicList(o.Topics))
 	}
-	return w.Say("setting %s of %s to %s", key, name, core.Pair{Key: key, Value: value}.Parsed())
+	return w.Say("setting %s of %s to %s", key, name, core.Parsed(key, value))
 }
 
 // enlarge returns the step that enlarges the disks. It has no text if they are large enough, or of unknown size.
@@ -344,12 +344,12 @@ func (r *Result) largestDisk() (size units.Bytes) {
 }
 
 // diskFix returns the setting that gives all disks a sufficient size, and shrinks none. It is the sum of a broker's disks.
-func (r *Result) diskFix() core.Pair {
+func (r *Result) diskFix() conf.Edit {
 	volumes := map[int32]units.Bytes{}
 	for _, v := range r.model.volumes {
 		volumes[v.dirs[0].Broker.ID]++
 	}
 	_, size := r.diskSizes()
 	size = max(size, r.largestDisk())
-	return core.Pair{Key: "disk", Value: r.Units.SettingUp(size * slices.Max(slices.Collect(maps.Values(volumes))))}
+	return conf.Disk.ToText(r.Units.SettingUp(size * slices.Max(slices.Collect(maps.Values(volumes)))))
 }

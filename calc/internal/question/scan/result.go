@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -347,7 +348,7 @@ type Option struct {
 	Move advice.MoveSteps `json:"-"`
 
 	// Settings are the what-ifs that have the same effect.
-	Settings []core.Pair `json:"-"`
+	Settings conf.Edits `json:"-"`
 
 	speed      units.ByteRate           // of a move: its throttle, or what is assumed without one
 	needsPause bool                     // its throttle is too low for the writes, so Within is for paused producers

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -19,7 +20,7 @@ import (
 type Input struct {
 	Cluster   *estimate.Cluster
 	Inventory *inventory.Inventory // the configs of the same cluster
-	Settings  []core.Pair          // what-ifs, as "key" or "topic:key"
+	Settings  conf.Edits           // what-ifs, as "key" or "topic:key"
 	Goals     scenario.Goals       // those among the settings
 	Warnings  []string
 	Caveats   []string        // the warnings that every such input has

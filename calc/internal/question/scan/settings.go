@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -26,8 +25,8 @@ type whatIfs struct {
 	disk    units.Bytes     // per broker; 0 if it is not set
 	total   estimate.PerDay // cluster.produce; 0 if it is not set
 	growth  units.Bytes     // disk.growth per day; 0 if it is not set
-	shared  []core.Pair
-	own     map[string][]core.Pair // by topic
+	shared  conf.Edits
+	own     map[string]conf.Edits // by topic
 
 	tried tried // their effect, after the forecast
 }
@@ -49,9 +48,9 @@ func isUnused(key string) bool {
 }
 
 // Unused returns the keys of the settings that a scan accepts and ignores, apart from the goals.
-func Unused(settings []core.Pair) (keys []string) {
+func Unused(settings conf.Edits) (keys []string) {
 	for _, p := range settings {
-		if key := names.WithoutTopic(p.Key); isUnused(key) && !slices.Contains(keys, key) {
+		if key := p.Key; isUnused(key) && !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
 	}
@@ -64,7 +63,7 @@ func mayRaiseUsage(key string) bool {
 }
 
 // UnusedTraffic returns a gap for the settings that a scan ignores although its forecast may be too low without them, such as a growth.
-func UnusedTraffic(settings []core.Pair, next gap.Next) []gap.Gap {
+func UnusedTraffic(settings conf.Edits, next gap.Next) []gap.Gap {
 	keys := slices.DeleteFunc(Unused(settings), func(key string) bool { return !mayRaiseUsage(key) })
 	if len(keys) == 0 {
 		return nil
@@ -75,22 +74,22 @@ func UnusedTraffic(settings []core.Pair, next gap.Next) []gap.Gap {
 // readSettings sorts the what-ifs by topic, and returns the problems that do not depend on a topic's config.
 func (m *model) readSettings() (problems []error) {
 	m.horizon = estimate.DefaultHorizon
-	m.own = map[string][]core.Pair{}
+	m.own = map[string]conf.Edits{}
 	m.growth = m.in.Goals.Growth.InADay()
 	for _, p := range m.in.Settings {
-		topic, key, isNamed := names.CutTopic(p.Key)
+		topic, key, isNamed := p.Topic, p.Key, p.Topic != ""
 		refuse := func(problem, hint string) {
-			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+			problems = append(problems, &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint})
 		}
 		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
-		alone, err := core.Pair{Key: key, Value: p.Value}.Alone()
+		alone, err := core.Alone(key, p.Value)
 		_, _, known := core.SettingOf(key)
 		switch {
-		case p.Key == scenario.GrowthKey && scenario.GoalsOf([]core.Pair{p}).SteadyToday: // a growth of 0 would overrule the measurement
+		case p.Target() == scenario.GrowthKey && scenario.GoalsOf(conf.Edits{p}).SteadyToday: // a growth of 0 would overrule the measurement
 			refuse("must be above 0 in a scan", "specify how fast each disk grows, such as 40GB/day, or remove it")
-		case scenario.IsGoal(p.Key): // the scenario has parsed it
-		case OfLogDir(p.Key): // see [model.changeLogDirs]
-		case p.Key == cluster.TotalKey:
+		case scenario.IsGoal(p.Target()): // the scenario has parsed it
+		case OfLogDir(p.Target()): // see [model.changeLogDirs]
+		case p.Target() == cluster.TotalKey:
 			total, err := cluster.ParseTotal(p.Value)
 			if amount, per := total.Ratio(); err == nil {
 				m.total = scaled(estimate.PerDay(amount), units.Day, per)
@@ -100,12 +99,12 @@ func (m *model) readSettings() (problems []error) {
 		// An invalid value is an error even for an unused key. A key that is not known here is one of "partsize cluster", for which err
 		// says only that the key is unknown.
 		case isUnused(key) && (err == nil || !known) && mayRaiseUsage(key): // a gap has the command
-			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan", p.Key))
+			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan", p.Target()))
 		case isUnused(key) && (err == nil || !known):
-			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan; to try it, run: %s", p.Key, m.in.Comparison))
+			m.warnings = append(m.warnings, fmt.Sprintf("%s is not used by a scan; to try it, run: %s", p.Target(), m.in.Comparison))
 		case err != nil:
 			for _, e := range core.Problems(err) {
-				e.Key = p.Key
+				e.Key = p.Target()
 				problems = append(problems, e)
 			}
 		case strings.HasSuffix(key, "produce") && alone.Value(conf.Produce).Records(): // produce follows topic.produce; the forecast needs bytes
@@ -117,7 +116,7 @@ func (m *model) readSettings() (problems []error) {
 		case isNamed && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
 		case isNamed:
-			m.own[topic] = append(m.own[topic], core.Pair{Key: key, Value: p.Value})
+			m.own[topic] = append(m.own[topic], conf.Edit{Key: key, Value: p.Value})
 		case key == "horizon":
 			m.horizon = alone.Value(conf.Horizon)
 		case key == "disk":
@@ -147,14 +146,14 @@ func (m *model) readSettings() (problems []error) {
 func (m *model) limit() brief.Limit { return brief.Limit(m.in.Goals.UsageLimit()) }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
-func (w *whatIfs) settingsOf(topic string) []core.Pair {
+func (w *whatIfs) settingsOf(topic string) conf.Edits {
 	return slices.Concat(cluster.SharedWith(topic, w.shared), w.own[topic])
 }
 
 // todaysSettingsOf returns the settings that may describe a topic as it is, where no file does. A retention for all topics states the
 // brokers' default, but one for this topic is tried.
-func (w *whatIfs) todaysSettingsOf(topic string) []core.Pair {
-	return slices.Concat(cluster.SharedWith(topic, w.shared), slices.DeleteFunc(slices.Clone(w.own[topic]), func(p core.Pair) bool {
+func (w *whatIfs) todaysSettingsOf(topic string) conf.Edits {
+	return slices.Concat(cluster.SharedWith(topic, w.shared), slices.DeleteFunc(slices.Clone(w.own[topic]), func(p conf.Edit) bool {
 		row, _, _ := core.SettingOf(p.Key)
 		return strings.Contains(row.Key, "retention.")
 	}))
@@ -167,7 +166,7 @@ const (
 )
 
 // setRates sets the throughput of a topic and its partitions. metrics is the rate that another file has measured, or nil.
-func (t *topic) setRates(metrics *int64, settings []core.Pair) {
+func (t *topic) setRates(metrics *int64, settings conf.Edits) {
 	e := t.estimate
 	// The partition count is 0 if the input does not show it, and a listing may have only some partitions.
 	count := estimate.PerDay(max(int(t.PartitionCount), len(t.Partitions), 1))
@@ -184,16 +183,16 @@ func (t *topic) setRates(metrics *int64, settings []core.Pair) {
 	}
 	hasRecordSize := false
 	for _, s := range settings {
-		alone, _ := s.Alone() // readSettings has checked it
-		switch s.Key {
+		alone, _ := core.Alone(s.Key, s.Value) // readSettings has checked it
+		switch s.Target() {
 		case "topic.produce", "produce":
 			rate := alone.Value(conf.TopicProduce)
-			if s.Key == "produce" {
+			if s.SetsUnnamed(conf.Produce) {
 				rate = alone.Value(conf.Produce)
 			}
 			amount, per := rate.Ratio()
 			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), units.Day, per), Source: sourceSetting}
-			if s.Key == "produce" { // it is per partition
+			if s.SetsUnnamed(conf.Produce) { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
 		case "topic.keys":

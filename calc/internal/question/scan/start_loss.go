@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/observe"
@@ -133,7 +133,7 @@ func (m *model) outlivedDefault(b *snapshot.Broker, key string) observe.Differen
 			count, _ := trimmed(r.Log, units.Bytes(most))
 			isBeyond = count > 1 // one segment may have waited for the next check
 		}
-		isOwn := slices.ContainsFunc(m.todays(t.Name).Overrides, func(p core.Pair) bool { return p.Key == key })
+		isOwn := slices.ContainsFunc(m.todays(t.Name).Overrides, func(p conf.Edit) bool { return p.Key == key })
 		keptMore := !t.KnowsConfig(key) || isTighter(most, today)
 		// The applications that create topics for their state set the retention there.
 		if isBeyond && !isOwn && keptMore && !t.holdsState() {

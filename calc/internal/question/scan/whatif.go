@@ -38,22 +38,22 @@ func (m *model) dirNamed(name string) *logDir {
 
 func (d *logDir) flag() string { return place{d.Broker, d.LogDir}.flag() }
 
-func (mv move) setting() core.Pair {
-	return core.Pair{Key: fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), Value: mv.to.flag()}
+func (mv move) setting() conf.Edit {
+	return conf.ReadEdit(fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), mv.to.flag())
 }
 
 // changeLogDirs resizes volumes and moves replicas.
 func (m *model) changeLogDirs() (problems []error) {
 	for _, p := range m.in.Settings {
-		if !OfLogDir(p.Key) {
+		if !OfLogDir(p.Target()) {
 			continue
 		}
 		apply := m.moveReplica
-		if !strings.HasSuffix(p.Key, moveKey) {
+		if !strings.HasSuffix(p.Target(), moveKey) {
 			apply = m.resize
 		}
 		if problem, hint := apply(p); problem != "" {
-			problems = append(problems, &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
+			problems = append(problems, &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint})
 		}
 	}
 	return problems
@@ -62,7 +62,7 @@ func (m *model) changeLogDirs() (problems []error) {
 const unknownDir = "no such log directory is online"
 
 // resize applies a what-if such as 2:/data:disk=2TiB. The used space of the volume stays the same.
-func (m *model) resize(p core.Pair) (problem, hint string) {
+func (m *model) resize(p conf.Edit) (problem, hint string) {
 	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
 	size, isSize := core.ParseAmount(conf.Disk, p.Value)
 	switch {
@@ -89,13 +89,13 @@ func (m *model) replacesCapacity(dir string) bool {
 }
 
 // moveReplica applies a what-if such as orders-0@1:move=2:/data. The replica and its size then count in the destination.
-func (m *model) moveReplica(p core.Pair) (problem, hint string) {
+func (m *model) moveReplica(p conf.Edit) (problem, hint string) {
 	to := m.dirNamed(p.Value)
 	if to == nil {
 		return unknownDir, "name it as BROKER:PATH"
 	}
 	for _, from := range m.dirs {
-		i := slices.IndexFunc(from.replicas, func(r *replica) bool { return move{r, to}.setting().Key == p.Key })
+		i := slices.IndexFunc(from.replicas, func(r *replica) bool { return move{r, to}.setting().Target() == p.Key })
 		if i < 0 {
 			continue
 		}
@@ -147,7 +147,7 @@ func (m *model) triedLedger() (ledger *permit.Ledger, permitted bool) {
 
 // Change is a group of what-ifs that one command carries out, or a single what-if that has no command.
 type Change struct {
-	Settings []core.Pair
+	Settings conf.Edits
 	Note     string // conditions and side effects
 	Loss     string // "" if no record is deleted
 	Commands []string
@@ -178,12 +178,12 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 	for _, text := range r.WhatIf {
 		key, value, _ := strings.Cut(text, "=")
 		name, config, _ := names.CutTopic(key)
-		c := Change{Settings: []core.Pair{{Key: key, Value: value}}}
+		c := Change{Settings: conf.Edits{conf.ReadEdit(key, value)}}
 		row, _, known := core.SettingOf(config)
 		// Only TOPIC:key with a topic config of Kafka has a command. Partsize's own keys and broker configs have none.
 		isTopicConfig := known && !row.Own && !row.Broker
 		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && isTopicConfig {
-			m.addCommands(&c, m.topics[i], core.Pair{Key: config, Value: value})
+			m.addCommands(&c, m.topics[i], conf.Edit{Key: config, Value: value})
 		}
 		if c.Loss != "" && !mayDelete {
 			c.Commands, c.Undo = nil, nil
@@ -197,8 +197,8 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 
 // addCommands adds the commands that change a topic's config. If the change could delete unknown data or an application's state, it adds
 // only a note.
-func (m *model) addCommands(c *Change, t *topic, p core.Pair) {
-	in, _ := p.Alone() // readSettings has checked it
+func (m *model) addCommands(c *Change, t *topic, p conf.Edit) {
+	in, _ := core.Alone(p.Key, p.Value) // readSettings has checked it
 	row, _, _ := core.SettingOf(p.Key)
 	p.Key = row.Key // a topic does not accept a broker's key, such as log.retention.hours
 	p.Value, _ = in.KafkaValue(p.Key)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 )
 
 // BenchmarkSolve has the targets of 200 ms for one topic, and 5 s and 500 MB for 500 topics with
@@ -20,7 +20,7 @@ func BenchmarkSolve(b *testing.B) {
 			for i := range topics {
 				name := fmt.Sprint("topic-", i)
 				req.Topics = append(req.Topics, name)
-				req.Settings = append(req.Settings, core.Pair{Key: name + ":topic.produce", Value: fmt.Sprintf("%dkB/s", 30_000-i*25_000/topics)})
+				req.Settings = append(req.Settings, conf.TopicProduce.ToText(fmt.Sprintf("%dkB/s", 30_000-i*25_000/topics)).For(name))
 			}
 			b.Run(fmt.Sprintf("topics=%d/%s", topics, target), func(b *testing.B) {
 				b.ReportAllocs()

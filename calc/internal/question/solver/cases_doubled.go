@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/parallel"
@@ -127,7 +127,7 @@ func (cs cases) doubledCase(a *search.Attempt) (DiskCase, error) {
 // whose throughput varies gets the average of its busiest retention period. Once alive returns false, the
 // result means nothing.
 func flattened(a *search.Attempt, alive func() bool) *cluster.Description {
-	isCurve := func(p core.Pair) bool { return cluster.IsAveraged(p.Key) }
+	isCurve := func(p conf.Edit) bool { return cluster.IsAveraged(p.Key) }
 	d := *a.Topics
 	w := a.Workload
 	next := 0 // index in w.Topics of the first topic that d.Topics[i] describes
@@ -143,7 +143,7 @@ func flattened(a *search.Attempt, alive func() bool) *cluster.Description {
 		t := &d.Topics[i]
 		// A curve or a traffic step that was removed above may have applied to any topic.
 		mayVary := len(d.Settings) < len(a.Topics.Settings) || len(d.Changes) < len(a.Topics.Changes)
-		if mayVary || slices.ContainsFunc(t.Settings, func(p core.Pair) bool { return isCurve(p) && p.Key != usage.LoadKey }) { // a load alone still ends
+		if mayVary || slices.ContainsFunc(t.Settings, func(p conf.Edit) bool { return isCurve(p) && p.Key != usage.LoadKey }) { // a load alone still ends
 			// Equal partitions share a profile, whose rate is calculated once.
 			distinct := slices.Compact(slices.Sorted(slices.Values(w.Topics[next].Profiles)))
 			parallel.For(len(distinct), alive, func(n int) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -62,7 +62,7 @@ func SumOfCluster(c *scenario.Cluster, result *cluster.Result, judged *fit.Clust
 
 // SegmentsOfCluster returns the setting for all topics of a simulated cluster that a solution would propose to roll segments sooner.
 // matter is false unless it could free much of the space.
-func SegmentsOfCluster(result *cluster.Result) (setting core.Pair, matter bool) {
+func SegmentsOfCluster(result *cluster.Result) (setting conf.Edit, matter bool) {
 	setting.Key, setting.Value, matter = soonerRoll(search.WorkloadOf(result), false)
 	return setting, matter
 }

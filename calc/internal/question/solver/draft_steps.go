@@ -46,7 +46,7 @@ func pointToUnlistedTopics(d *brief.Draft, fixes ...brief.Fix) {
 
 // balancingFix returns the fix that leads from an attempt to a balanced one. Its solved retention may still be shorter than today's.
 func (dr *drafter) balancingFix(balanced *search.Attempt) brief.Fix {
-	fix, figure := brief.Fix{Settings: []core.Pair{brief.Balancing}}, withAssumedCounts(dr.words.figure(balanced), dr.attempt, balanced)
+	fix, figure := brief.Fix{Settings: conf.Edits{brief.Balancing}}, withAssumedCounts(dr.words.figure(balanced), dr.attempt, balanced)
 	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", figure)
 	if cluster.NamesBrokers(dr.problem.Topics) { // an export needs their IDs
 		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, figure)

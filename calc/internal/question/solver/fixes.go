@@ -6,8 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
@@ -40,7 +39,7 @@ func (de *describer) adviser(r *Solution, a *search.Attempt) *adviser {
 
 // testedFix is some settings with which the question has an answer.
 type testedFix struct {
-	settings []core.Pair
+	settings conf.Edits
 	answer   string
 	change   effect.Effect
 	until    units.Millis // the simulated time if the usage still grows then, and otherwise 0
@@ -51,7 +50,7 @@ var errHarmfulSegments = errors.New("segments are too small") //text:no
 
 // with poses the problem with some settings added. It refuses segments that a batch may exceed, or with which the uploads fall behind:
 // Kafka lets one segment through whatever the quota, so smaller ones upload less.
-func (ad *adviser) with(p *problem.Problem, settings []core.Pair) (*problem.Problem, error) {
+func (ad *adviser) with(p *problem.Problem, settings conf.Edits) (*problem.Problem, error) {
 	fixed, err := p.With(settings, ad.progress)
 	if err != nil || !changesSegments(settings) {
 		return fixed, err
@@ -67,12 +66,12 @@ func (ad *adviser) with(p *problem.Problem, settings []core.Pair) (*problem.Prob
 	return fixed, nil
 }
 
-func changesSegments(settings []core.Pair) bool {
-	return slices.ContainsFunc(settings, func(p core.Pair) bool { return strings.HasPrefix(names.WithoutTopic(p.Key), "segment.") })
+func changesSegments(settings conf.Edits) bool {
+	return slices.ContainsFunc(settings, func(p conf.Edit) bool { return strings.HasPrefix(p.Key, "segment.") })
 }
 
 // solveWith returns the best or the closest attempt with some settings, or nil if they are rejected.
-func (ad *adviser) solveWith(settings []core.Pair, limits search.Limits) *search.Attempt {
+func (ad *adviser) solveWith(settings conf.Edits, limits search.Limits) *search.Attempt {
 	fixed, err := ad.with(ad.problem, settings)
 	if err != nil {
 		return nil
@@ -83,7 +82,7 @@ func (ad *adviser) solveWith(settings []core.Pair, limits search.Limits) *search
 }
 
 // usefulWith is [search.SolveFix] for a problem with some settings.
-func (ad *adviser) usefulWith(p *problem.Problem, settings []core.Pair) (a *search.Attempt, ok bool) {
+func (ad *adviser) usefulWith(p *problem.Problem, settings conf.Edits) (a *search.Attempt, ok bool) {
 	fixed, err := ad.with(p, settings)
 	if err != nil {
 		return nil, false
@@ -92,7 +91,7 @@ func (ad *adviser) usefulWith(p *problem.Problem, settings []core.Pair) (a *sear
 }
 
 // test solves the question with some settings, and reports whether it then has a useful answer.
-func (ad *adviser) test(settings []core.Pair) (fix testedFix, ok bool) {
+func (ad *adviser) test(settings conf.Edits) (fix testedFix, ok bool) {
 	found, ok := ad.usefulWith(ad.problem, settings)
 	if !ok {
 		return fix, false
@@ -114,9 +113,9 @@ func (ad *adviser) mayTryAgain() bool {
 }
 
 // answerAfter returns the answer that some settings lead to, with its conditions and its price. before is the attempt without them.
-func (w words) answerAfter(before, found *search.Attempt, settings []core.Pair) string {
+func (w words) answerAfter(before, found *search.Attempt, settings conf.Edits) string {
 	answer := w.answer(found)
-	if !slices.ContainsFunc(settings, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == "partitions" }) {
+	if !slices.ContainsFunc(settings, func(p conf.Edit) bool { return p.Sets(conf.Partitions) }) {
 		answer = withAssumedCounts(answer, before, found)
 	}
 	if changesSegments(settings) && w.exceedsMaps(found) {
@@ -152,12 +151,12 @@ func (w words) exceedsMaps(a *search.Attempt) bool {
 	return w.problem.Service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.Topics), a.Brokers, w.problem.Units, a.Progress.Alive), fit.IsTooManyMaps)
 }
 
-func (ad *adviser) fix(settings []core.Pair, answer string) testedFix {
+func (ad *adviser) fix(settings conf.Edits, answer string) testedFix {
 	return testedFix{settings: settings, answer: ad.onUsedSpace(settings, answer), change: ad.losses.effectOf(settings)}
 }
 
 // onUsedSpace adds that condition to the result of a fix, if it needs it and the answer itself does not.
-func (ad *adviser) onUsedSpace(settings []core.Pair, result string) string {
+func (ad *adviser) onUsedSpace(settings conf.Edits, result string) string {
 	p := ad.problem
 	if cluster.DiskUsageOf(p.Topics) == nil || cluster.ShrinksUsedSpace(p.Topics, p.Topics) {
 		return result
@@ -170,7 +169,7 @@ func (ad *adviser) onUsedSpace(settings []core.Pair, result string) string {
 
 // sets reports whether a fix changes a key, for any topic.
 func (f testedFix) sets(key string) bool {
-	return slices.ContainsFunc(f.settings, func(p core.Pair) bool { return names.WithoutTopic(p.Key) == key })
+	return slices.ContainsFunc(f.settings, func(p conf.Edit) bool { return p.Key == key })
 }
 
 func (f testedFix) text() string {
@@ -182,15 +181,15 @@ func (f testedFix) brief() brief.Fix {
 }
 
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
-func briefFix(settings []core.Pair, result string, change effect.Effect) brief.Fix {
+func briefFix(settings conf.Edits, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: slices.Clone(settings), Effect: result, Change: change}
 	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
-	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && names.TopicOf(settings[0].Key) != "" {
-		fix.Short = "TOPIC:" + names.WithoutTopic(last.Key) + "=" + last.Value
-		differs := func(p core.Pair) bool {
-			return p.Value != last.Value || names.WithoutTopic(p.Key) != names.WithoutTopic(last.Key)
+	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && settings[0].Topic != "" {
+		fix.Short = "TOPIC:" + last.Key + "=" + last.Value
+		differs := func(p conf.Edit) bool {
+			return p.Value != last.Value || p.Key != last.Key
 		}
 		if slices.ContainsFunc(settings, differs) { // one topic's value or key could delete another's records
 			fix.Short = brief.AsTyped(settings[:1]...) + " …"
@@ -205,7 +204,7 @@ func (r *Solution) setFixes(fixes []testedFix) {
 	r.fixes, r.Fixes = fixes, []Fix{}
 	for _, f := range fixes {
 		if len(f.settings) == 1 {
-			r.Fixes = append(r.Fixes, Fix{f.settings[0].Key, f.settings[0].Value, f.text()})
+			r.Fixes = append(r.Fixes, Fix{f.settings[0].Target(), f.settings[0].Value, f.text()})
 		}
 	}
 }
@@ -220,14 +219,14 @@ func (r *Solution) fixFor(key string) (fix testedFix, found bool) {
 
 // preferFix lists a fix first, in place of another value of its key.
 func (r *Solution) preferFix(first testedFix) {
-	others := slices.DeleteFunc(slices.Clone(r.fixes), func(f testedFix) bool { return f.sets(names.WithoutTopic(first.settings[0].Key)) })
+	others := slices.DeleteFunc(slices.Clone(r.fixes), func(f testedFix) bool { return f.sets(first.settings[0].Key) })
 	r.setFixes(slices.Insert(others, 0, first))
 }
 
 // addAlternative lists each of some settings with the text that is about all of them.
-func (r *Solution) addAlternative(settings []core.Pair, text string) {
+func (r *Solution) addAlternative(settings conf.Edits, text string) {
 	for _, p := range settings {
-		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, text})
+		r.Alternatives = append(r.Alternatives, Fix{p.Target(), p.Value, text})
 	}
 }
 

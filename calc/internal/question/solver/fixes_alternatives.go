@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -36,10 +36,10 @@ func (ad *adviser) addAlternatives() {
 		return // the caller wants only the answer, and each alternative costs another search
 	}
 	// withCautions adds those of an alternative to its text, such as a loss of records or a restart.
-	withCautions := func(settings []core.Pair, text string) string {
+	withCautions := func(settings conf.Edits, text string) string {
 		return textfmt.Sentences(append([]string{text}, advice.Cautions(ad.losses.effectOf(settings))...)...)
 	}
-	add := func(settings []core.Pair, text string) {
+	add := func(settings conf.Edits, text string) {
 		text = withCautions(settings, text)
 		r.say(text)
 		r.addAlternative(settings, text)
@@ -85,7 +85,7 @@ func (ad *adviser) addAlternatives() {
 	// A local retention, for a tiered topic that has none.
 	if t := lacksLocalRetention(a); t != nil {
 		text := fmt.Sprintf("Tiering frees no disk space for %s, because local.retention.ms defaults to retention.ms.", cluster.TopicList([]string{t.Name}))
-		local := []core.Pair{{Key: p.KeyOf(t, "local.retention.ms"), Value: fit.UsualLocalRetention.Text()}}
+		local := conf.Edits{conf.ReadEdit(p.KeyOf(t, "local.retention.ms"), fit.UsualLocalRetention.Text())}
 		// The setting is offered only if it helps, and if no replica is moving between log directories. Kafka does not apply
 		// retention to such a replica.
 		if other, found := ad.improvement(local); found && !p.IsPaused() {
@@ -173,7 +173,7 @@ func (ad *adviser) otherPlacement(both *placements) (value, text string) {
 
 // improvement solves the question with other settings. found is false unless that is more than 10 % better, and the
 // service accepts it.
-func (ad *adviser) improvement(settings []core.Pair) (other *search.Attempt, found bool) {
+func (ad *adviser) improvement(settings conf.Edits) (other *search.Attempt, found bool) {
 	other = ad.solveWith(settings, search.Limits{})
 	return other, other != nil && other.IsBetterThan(ad.attempt) && other.IsAccepted()
 }

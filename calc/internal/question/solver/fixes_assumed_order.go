@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/provider"
@@ -38,7 +38,7 @@ func (ad *adviser) blameAssumptions() {
 // acceptedOrder returns other values for what was assumed, with which the service accepts the answer. Each round fixes one violation.
 func (ad *adviser) acceptedOrder() (fix testedFix, found bool) {
 	const mostRounds = 6
-	var settings []core.Pair
+	var settings conf.Edits
 	for round, offered := 0, ad.solution.order.offered; round < mostRounds; round++ {
 		i := slices.IndexFunc(offered, func(f provider.Fix) bool { return ad.changesOnlyAssumed(f) })
 		if i < 0 {
@@ -49,7 +49,7 @@ func (ad *adviser) acceptedOrder() (fix testedFix, found bool) {
 			settings, changes = nil, changes[:1]
 		}
 		for _, p := range changes {
-			settings = append(slices.DeleteFunc(settings, func(old core.Pair) bool { return old.Key == p.Key }), p)
+			settings = append(slices.DeleteFunc(settings, func(old conf.Edit) bool { return old.Target() == p.Target() }), p)
 		}
 		next := ad.solveWith(settings, search.Limits{})
 		if next == nil || !next.Fits {
@@ -76,25 +76,25 @@ func (ad *adviser) changesOnlyAssumed(f provider.Fix) bool {
 	isListed := func(key string) bool {
 		return slices.ContainsFunc(ad.solution.Assumed, func(a core.Assumption) bool { return a.Key == key })
 	}
-	isAssumed := func(p core.Pair) bool {
-		switch key := names.WithoutTopic(p.Key); key {
+	isAssumed := func(p conf.Edit) bool {
+		switch key := p.Key; key {
 		case "plan", "units", "throughput", "edition", "broker.size": // an option that only another plan uses is not listed
 			return isListed(key) || ad.problem.Service.Option(key) == ""
 		case "brokers":
 			return isListed(key)
 		case "partitions":
-			name := names.TopicOf(p.Key)
+			name := p.Topic
 			isOfOneTopic := name != "" || len(ad.problem.Topics.Topics) == 1
 			return isOfOneTopic && cluster.ChoicesOf(ad.problem.Topics).Partitions[cmp.Or(name, ad.problem.Topics.Topics[0].Name)] > 0
 		}
 		return false
 	}
-	return len(ad.changesOf(f)) > 0 && !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(ad.changesOf(f), func(p core.Pair) bool { return !isAssumed(p) })
+	return len(ad.changesOf(f)) > 0 && !f.Loses && len(f.Unset) == 0 && !slices.ContainsFunc(ad.changesOf(f), func(p conf.Edit) bool { return !isAssumed(p) })
 }
 
 // changesOf returns the settings of a service's fix, without the storage if that is solved for.
-func (ad *adviser) changesOf(f provider.Fix) []core.Pair {
-	return slices.DeleteFunc(append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...), func(p core.Pair) bool {
-		return ad.problem.Target == Disk && (p.Key == "disk" || p.Key == "storage") && ad.problem.Service.Option(p.Key) == ""
+func (ad *adviser) changesOf(f provider.Fix) conf.Edits {
+	return slices.DeleteFunc(append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...), func(p conf.Edit) bool {
+		return ad.problem.Target == Disk && (p.SetsUnnamed(conf.Disk) || p.Target() == "storage") && ad.problem.Service.Option(p.Target()) == ""
 	})
 }

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -32,7 +32,7 @@ type MorePartitions struct {
 // PlanOffer is a change of settings and its answer. Package answer describes its fields.
 type PlanOffer struct {
 	Label, Value string
-	Settings     []core.Pair
+	Settings     conf.Edits
 }
 
 // mostRoundedTopics limits the offer. Balancing is simpler than changing more topics, and each try simulates all of them again.
@@ -171,18 +171,18 @@ func largestNewTopics(a *search.Attempt) (largest []*cluster.Topic) {
 
 // roundedCounts returns the settings that round the partition counts of some topics up to a multiple of the brokers. It leaves
 // out those whose total would grow.
-func (ad *adviser) roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings []core.Pair) {
+func (ad *adviser) roundedCounts(d *cluster.Description, topics []*cluster.Topic, brokers int) (settings conf.Edits) {
 	for _, t := range topics {
 		// With a size limit or a throughput per partition, a topic does not share its load, and more partitions add data.
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
-			settings = append(settings, core.Pair{Key: ad.problem.KeyOf(t, "partitions"), Value: strconv.Itoa(count)})
+			settings = append(settings, conf.ReadEdit(ad.problem.KeyOf(t, "partitions"), strconv.Itoa(count)))
 		}
 	}
 	return settings
 }
 
 // solveWithCounts returns the answer with the partition counts in settings, or nil unless they fit on the given number of brokers.
-func (ad *adviser) solveWithCounts(settings []core.Pair, balanced bool, brokers int) *search.Attempt {
+func (ad *adviser) solveWithCounts(settings conf.Edits, balanced bool, brokers int) *search.Attempt {
 	if settings == nil {
 		return nil
 	}
@@ -201,7 +201,7 @@ func (ad *adviser) solveWithCounts(settings []core.Pair, balanced bool, brokers 
 }
 
 // describeOffer puts partition counts and their answer into words. areLargest is true if they are for all the largest topics.
-func (ad *adviser) describeOffer(a *search.Attempt, settings []core.Pair, brokers int, areLargest bool) *MorePartitions {
+func (ad *adviser) describeOffer(a *search.Attempt, settings conf.Edits, brokers int, areLargest bool) *MorePartitions {
 	m := &MorePartitions{DiskBytes: a.Disk, Brokers: a.Brokers, offer: PlanOffer{Value: ad.words.figure(a), Settings: settings}}
 	m.Settings = brief.Arguments(settings)
 	// offer is for the page, and fix for a terminal, where Short replaces a list of settings that is too long.
@@ -210,12 +210,12 @@ func (ad *adviser) describeOffer(a *search.Attempt, settings []core.Pair, broker
 	switch {
 	case topics == 1:
 		name := "the topic"
-		if topic, named := strings.CutSuffix(settings[0].Key, ":partitions"); named { // the key has no name if the input has only one topic
+		if topic, named := strings.CutSuffix(settings[0].Target(), ":partitions"); named { // the key has no name if the input has only one topic
 			name = cluster.TopicList([]string{topic})
 		}
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)
 		m.fix.Effect = fmt.Sprintf("%s, if the topic is created with this count", m.offer.Value)
-	case !areLargest || slices.ContainsFunc(settings, func(p core.Pair) bool { return p.Value != count }):
+	case !areLargest || slices.ContainsFunc(settings, func(p conf.Edit) bool { return p.Value != count }):
 		// The counts differ, or some of the largest topics keep theirs.
 		m.offer.Label = fmt.Sprintf("Round the partitions of %d large topics up to a multiple of %d", topics, brokers)
 		m.fix.Short = "TOPIC:partitions=N"

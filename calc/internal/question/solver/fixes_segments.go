@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
@@ -55,26 +55,26 @@ func (ad *adviser) addSegmentFix(topics []*cluster.Topic) {
 	}
 	fix.Effect = fit.WithRemoteSegments(fix.Effect, ad.attempt.Topics, settings)
 	for _, p := range settings {
-		r.Alternatives = append(r.Alternatives, Fix{p.Key, p.Value, fmt.Sprintf("With %s=%s, %s.", p.Key, p.Value, fix.Effect)})
+		r.Alternatives = append(r.Alternatives, Fix{p.Target(), p.Value, fmt.Sprintf("With %s=%s, %s.", p.Target(), p.Value, fix.Effect)})
 	}
 	r.segments = []brief.Fix{fix}
 }
 
 // segmentsForLimits returns the segment sizes for those of some topics whose size limit is below segment.bytes.
-func (ad *adviser) segmentsForLimits(topics []*cluster.Topic) (settings []core.Pair) {
+func (ad *adviser) segmentsForLimits(topics []*cluster.Topic) (settings conf.Edits) {
 	a := ad.attempt
 	for _, t := range topics {
 		log := cluster.LogOf(a.Topics, t)
 		// A negative limit is unlimited. A topic that has the smallest accepted segments already gets no setting.
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && segmentFor(a, limit) < log.SegmentBytes {
-			settings = append(settings, core.Pair{Key: ad.problem.KeyOf(t, "segment.bytes"), Value: segmentFor(a, limit).Text()})
+			settings = append(settings, conf.ReadEdit(ad.problem.KeyOf(t, "segment.bytes"), segmentFor(a, limit).Text()))
 		}
 	}
 	return settings
 }
 
 // segmentFix returns the fix with some segment sizes, without its effect.
-func (ad *adviser) segmentFix(settings []core.Pair) brief.Fix {
+func (ad *adviser) segmentFix(settings conf.Edits) brief.Fix {
 	fix := brief.Fix{Settings: settings, Change: ad.losses.effectOf(settings)}
 	if len(settings) > mostListedSettings {
 		fix.Short = "TOPIC:segment.bytes=SIZE"

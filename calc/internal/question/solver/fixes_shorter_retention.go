@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -95,7 +95,7 @@ func (ad *adviser) shorterRetention() (fix testedFix, ok bool) {
 
 // fitsWith reports whether the disks are large enough with some settings. It leaves out the service's other rules, which take far
 // longer to check. A fix that needs over twice the balanced brokers of the attempt without it is not worth its deletions.
-func (ad *adviser) fitsWith(settings []core.Pair) bool {
+func (ad *adviser) fitsWith(settings conf.Edits) bool {
 	var limits search.Limits
 	if p := ad.problem; p.Target == Brokers {
 		limits.AnyBrokers = true
@@ -124,7 +124,7 @@ func (ad *adviser) cutFewest(topics []cuttable) (fix testedFix, ok bool) {
 
 // cut returns the settings that give some topics their shorter time. They name each topic, unless they are for all topics, and replace
 // one value that the user has given all of them.
-func (ad *adviser) cut(topics []cuttable) (settings []core.Pair) {
+func (ad *adviser) cut(topics []cuttable) (settings conf.Edits) {
 	p := ad.problem
 	first := topics[0]
 	differs := func(c cuttable) bool { return !c.isGiven || c.key != first.key || c.retention != first.retention }
@@ -132,7 +132,7 @@ func (ad *adviser) cut(topics []cuttable) (settings []core.Pair) {
 		return p.ForAll(first.key, first.shorter.Text())
 	}
 	for _, c := range topics {
-		settings = append(settings, core.Pair{Key: p.KeyOf(c.Topic, c.key), Value: c.shorter.Text()})
+		settings = append(settings, conf.ReadEdit(p.KeyOf(c.Topic, c.key), c.shorter.Text()))
 	}
 	return settings
 }

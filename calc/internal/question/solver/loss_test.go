@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
@@ -21,7 +21,7 @@ import (
 func TestGuardsTheOldestRecordCountsAsRetained(t *testing.T) {
 	t.Parallel()
 	const plan = "topic.produce=1MB/s partitions=3 replication.factor=3 brokers=3 disk=1.2TB "
-	for age, want := range map[string][]core.Pair{"10d": nil, "30d": {{Key: "topic:retention.ms", Value: "2592000000"}}} {
+	for age, want := range map[string]conf.Edits{"10d": nil, "30d": {conf.RetentionMs.ToText("2592000000").For("topic")}} {
 		r := answerOnly(t, Retention, plan+"oldest.record="+age)
 		assert.Equal(t, new(11*units.Day), r.RetentionMs, age)
 		assert.Equal(t, want, r.Shortened, age)
@@ -141,7 +141,7 @@ func TestGuardsAQuietTopicHidesNoLossOfABusyOne(t *testing.T) {
 	const topics = `{"format": "partsize-cluster/1", "topics": [
 		{"name": "audit", "count": 2, "partitions": 4, "produce": "10kB/s"}, {"name": "orders", "partitions": 4, "produce": "1MB/s"}]}`
 	r := solutionOf(t, askAbout(SizeLimit, "brokers=1 disk=500GB", topics))
-	assert.Equal(t, []core.Pair{{Key: "orders:retention.bytes", Value: "-1"}}, r.Shortened)
+	assert.Equal(t, conf.Edits{conf.RetentionBytes.To(units.Unlimited).For("orders")}, r.Shortened)
 }
 
 func TestGuardsAFixHasTheLossOfTheTopicThatLosesMost(t *testing.T) {

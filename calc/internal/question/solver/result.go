@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -92,7 +93,7 @@ type Solution struct {
 	LimitAtTraffic *units.Bytes `json:"retention_bytes_at_known_traffic"`
 
 	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Settings].
-	Shortened []core.Pair `json:"-"`
+	Shortened conf.Edits `json:"-"`
 	// Paused are the topics that must keep their retention until a move between log directories has ended.
 	Paused []string `json:"-"`
 	// HasReserve reports that the internal topics get more headroom than max.disk.usage leaves.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -52,7 +52,7 @@ func (j job) answerWithNeeds(p *problem.Problem) (*Solution, error) {
 
 // neededLimits returns a size limit for each topic whose retention time the service's default limit would end early. counts raises the
 // assumed partition counts with which a limit would exceed the service's maximum.
-func (j job) neededLimits(p *problem.Problem) (counts, limits []core.Pair) {
+func (j job) neededLimits(p *problem.Problem) (counts, limits conf.Edits) {
 	var timed []int
 	for i := range p.Topics.Topics {
 		t := &p.Topics.Topics[i]
@@ -77,11 +77,11 @@ func (j job) neededLimits(p *problem.Problem) (counts, limits []core.Pair) {
 			usable := p.Units.DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
-			counts = append(counts, core.Pair{Key: p.KeyOf(t, "partitions"), Value: strconv.FormatInt(times*int64(t.Partitions), 10)})
+			counts = append(counts, conf.ReadEdit(p.KeyOf(t, "partitions"), strconv.FormatInt(times*int64(t.Partitions), 10)))
 		}
-		limits = append(limits, core.Pair{Key: p.KeyOf(t, "retention.bytes"), Value: p.Units.SettingUp(size)})
+		limits = append(limits, conf.ReadEdit(p.KeyOf(t, "retention.bytes"), p.Units.SettingUp(size)))
 	}
-	differs := func(setting core.Pair) bool { return setting.Value != limits[0].Value }
+	differs := func(setting conf.Edit) bool { return setting.Value != limits[0].Value }
 	if len(limits) == len(p.Topics.Topics) && !slices.ContainsFunc(limits, differs) {
 		return counts, p.ForAll("retention.bytes", limits[0].Value)
 	}
@@ -91,22 +91,22 @@ func (j job) neededLimits(p *problem.Problem) (counts, limits []core.Pair) {
 // addNeededLimits puts the size limits that a solved retention time or throughput needs into the headline, and among the solved settings.
 func (de *describer) addNeededLimits(r *Solution, a *search.Attempt) {
 	r.addNeeded(de.words.unknown().settings(a))
-	var limits []core.Pair
+	var limits conf.Edits
 	for _, i := range slices.Sorted(maps.Keys(a.NeededLimits)) {
-		limits = append(limits, core.Pair{Key: de.problem.KeyOf(&a.Topics.Topics[i], "retention.bytes"), Value: de.problem.Units.SettingUp(a.NeededLimits[i])})
+		limits = append(limits, conf.ReadEdit(de.problem.KeyOf(&a.Topics.Topics[i], "retention.bytes"), de.problem.Units.SettingUp(a.NeededLimits[i])))
 	}
 	r.addNeeds(nil, limits)
 }
 
 // addNeeded lists some settings without which a solution does not hold.
-func (r *Solution) addNeeded(settings []core.Pair) {
+func (r *Solution) addNeeded(settings conf.Edits) {
 	for _, p := range settings {
-		r.Fixes = append(r.Fixes, Fix{p.Key, p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Key, p.Value)})
+		r.Fixes = append(r.Fixes, Fix{p.Target(), p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Target(), p.Value)})
 	}
 }
 
 // addNeeds makes a solution name the settings that it was solved with, and that the user has not entered.
-func (r *Solution) addNeeds(order, limits []core.Pair) {
+func (r *Solution) addNeeds(order, limits conf.Edits) {
 	needed := slices.Concat(order, limits)
 	if len(needed) == 0 {
 		return

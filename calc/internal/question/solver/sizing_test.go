@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario/servicetest"
@@ -23,7 +24,7 @@ func ask(target Target, settings string) Request {
 	req := Request{For: target}
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		req.Settings = append(req.Settings, core.Pair{Key: key, Value: value})
+		req.Settings = append(req.Settings, conf.ReadEdit(key, value))
 	}
 	return req
 }
@@ -191,7 +192,7 @@ func TestNothingFits(t *testing.T) {
 		require.Len(t, r.Fixes, 3)
 		for _, fix := range r.Fixes {
 			fixed := req
-			fixed.Settings = append(slices.Clone(req.Settings), core.Pair{Key: fix.Key, Value: fix.Value})
+			fixed.Settings = append(slices.Clone(req.Settings), conf.ReadEdit(fix.Key, fix.Value))
 			assert.True(t, solve(t, fixed).Fits, fix.Text)
 		}
 	}
@@ -296,7 +297,7 @@ func TestViewsAgree(t *testing.T) {
 		req := ask(Disk, settings)
 		var in core.Input
 		for _, p := range req.Settings {
-			require.NoError(t, in.Set(p.Key, p.Value))
+			require.NoError(t, in.Set(p.Target(), p.Value))
 		}
 		scenario, err := core.NewScenario(in)
 		require.NoError(t, err)
@@ -359,7 +360,7 @@ func TestUnevenLogDirectories(t *testing.T) {
 	req := ask(Retention, "topic.produce=4MB/s partitions=12 replication.factor=3")
 	req.Files = []cluster.File{{Name: "c.json", Data: []byte(
 		`{"format":"partsize-cluster/1","brokers":[{"count":3,"log.dirs":"/a,/b","size":["1TiB","100GiB"]}],"topics":[{"name":"t"}]}`)}}
-	req.Settings = append(req.Settings, core.Pair{Key: "max.disk.usage", Value: "80%"})
+	req.Settings = append(req.Settings, conf.Edit{Key: "max.disk.usage", Value: "80%"})
 	// The small directory has 6 of the 12 replicas, each with a third of a MB/s and up to a segment past retention.
 	assert.InEpsilon(t, (80*float64(units.GiB)/6-float64(units.GiB))*3/1000, int64(*solve(t, req).RetentionMs), 0.05)
 }

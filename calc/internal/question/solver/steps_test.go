@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -35,7 +35,7 @@ func TestASolvedRetentionKeepsTheOtherEffectsOfAStep(t *testing.T) {
 func TestTheSettingStepsDoesNotReplaceASolvedRetention(t *testing.T) {
 	t.Parallel()
 	req := ask(Retention, "topic.produce=2MB/s partitions=3 replication.factor=3 brokers=3 disk=2TB")
-	req.Settings = append(req.Settings, core.Pair{Key: "steps", Value: "2d retention.ms=1d"})
+	req.Settings = append(req.Settings, conf.Edit{Key: "steps", Value: "2d retention.ms=1d"})
 	r := solve(t, req)
 	require.True(t, r.Fits)
 	assert.InEpsilon(t, 9.26*float64(units.Day), int64(*r.RetentionMs), 0.02)

@@ -1,7 +1,7 @@
 package solver
 
 import (
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -12,7 +12,7 @@ type unknown interface {
 	figure(*search.Attempt) string
 	answer(*search.Attempt) string
 	// settings returns the solved value as settings that can be entered.
-	settings(*search.Attempt) []core.Pair
+	settings(*search.Attempt) conf.Edits
 	// state sets the value of the headline, and adds the conditions under which it holds.
 	state(*describer, *Solution, *search.Attempt)
 

@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
@@ -35,8 +34,8 @@ func (u solvedBrokers) answer(a *search.Attempt) string {
 	return brief.Words{Units: u.problem.Units}.Join(", ", brief.Text(u.figure(a)), brief.Writes(a.Load())).String()
 }
 
-func (solvedBrokers) settings(a *search.Attempt) []core.Pair {
-	return []core.Pair{{Key: "brokers", Value: strconv.Itoa(a.Brokers)}}
+func (solvedBrokers) settings(a *search.Attempt) conf.Edits {
+	return conf.Edits{conf.Brokers.To(int64(a.Brokers))}
 }
 
 func (solvedBrokers) state(_ *describer, r *Solution, a *search.Attempt) {

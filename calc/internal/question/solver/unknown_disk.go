@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
@@ -28,13 +28,13 @@ func (u solvedDisk) answer(a *search.Attempt) string {
 	return fmt.Sprintf("%s per broker", u.figure(a))
 }
 
-func (u solvedDisk) settings(a *search.Attempt) []core.Pair {
+func (u solvedDisk) settings(a *search.Attempt) conf.Edits {
 	p := u.problem
 	value := strings.NewReplacer(" ", "", ",", "").Replace(u.figure(a)) // "1,200 GiB" becomes 1200GiB
 	if p.Scenario.Volumes() > 1 || p.Scenario.AddsDiskLikeOthers() {
 		value, _ = p.DiskSetting(a.Disk)
 	}
-	return []core.Pair{{Key: "disk", Value: value}}
+	return conf.Edits{conf.Disk.ToText(value)}
 }
 
 func (u solvedDisk) state(_ *describer, r *Solution, a *search.Attempt) {

@@ -37,7 +37,7 @@ func (solvedRetention) answer(a *search.Attempt) string {
 	return fmt.Sprintf("%s of retention", format.Duration(a.Retention))
 }
 
-func (u solvedRetention) settings(a *search.Attempt) []core.Pair {
+func (u solvedRetention) settings(a *search.Attempt) conf.Edits {
 	p := u.problem
 	settings := p.SolvedSettings(a.Topics)
 	for k, i := range p.Varied {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -36,7 +36,7 @@ func (u solvedSizeLimit) answer(a *search.Attempt) string {
 	return u.words.limitPair(a)
 }
 
-func (u solvedSizeLimit) settings(a *search.Attempt) []core.Pair {
+func (u solvedSizeLimit) settings(a *search.Attempt) conf.Edits {
 	return u.problem.SolvedSettings(a.Topics)
 }
 

@@ -101,10 +101,10 @@ func withScaledRates(rate string, in core.Input) string {
 }
 
 // scaledRates returns the settings of a topic that a solved factor has scaled beside its throughput.
-func scaledRates(in core.Input) (settings []core.Pair) {
+func scaledRates(in core.Input) (settings conf.Edits) {
 	for _, key := range [...]conf.Key[units.Rate]{conf.TopicPeak, conf.BurstRate} {
 		if rate := in.Value(key); in.Has(key) && !rate.Zero() {
-			settings = append(settings, core.Pair{Key: key.String(), Value: rate.ShortText()})
+			settings = append(settings, conf.Edit{Key: key.String(), Value: rate.ShortText()})
 		}
 	}
 	return settings
@@ -113,7 +113,7 @@ func scaledRates(in core.Input) (settings []core.Pair) {
 // factorText formats a value of [search.Attempt.Traffic], which counts millionths.
 func factorText(x int64) string { return textfmt.Decimal(x, 6) }
 
-func (u solvedThroughput) settings(a *search.Attempt) (settings []core.Pair) {
+func (u solvedThroughput) settings(a *search.Attempt) (settings conf.Edits) {
 	for i := range a.Topics.Topics {
 		t := &a.Topics.Topics[i]
 		if !u.problem.IsScaled(t) {
@@ -125,10 +125,10 @@ func (u solvedThroughput) settings(a *search.Attempt) (settings []core.Pair) {
 			continue
 		}
 		if !t.Produce.Zero() {
-			settings = append(settings, core.Pair{Key: prefix + "topic.produce", Value: u.rateSetting(a, t)})
+			settings = append(settings, conf.ReadEdit(prefix+"topic.produce", u.rateSetting(a, t)))
 		}
 		for _, p := range scaledRates(a.Topics.TopicInput(t)) {
-			settings = append(settings, core.Pair{Key: prefix + p.Key, Value: p.Value})
+			settings = append(settings, conf.ReadEdit(prefix+p.Key, p.Value))
 		}
 	}
 	return settings
@@ -149,7 +149,7 @@ func (u solvedThroughput) rateSetting(a *search.Attempt, t *cluster.Topic) strin
 
 // factorSetting returns the solved throughput of a topic as a multiple of today's, if only a size shows that. The rate rests on an
 // assumed age, but the factor holds for any.
-func (u solvedThroughput) factorSetting(t *cluster.Topic, prefix string) (setting core.Pair, ok bool) {
+func (u solvedThroughput) factorSetting(t *cluster.Topic, prefix string) (setting conf.Edit, ok bool) {
 	delta := cluster.DeltaOf(u.problem.Topics)
 	if delta == nil || !cluster.IsDiskUsage(t) && !cluster.RetentionAssumed(t) || cluster.SizeOf(t).Specified {
 		return setting, false
@@ -163,7 +163,7 @@ func (u solvedThroughput) factorSetting(t *cluster.Topic, prefix string) (settin
 	}
 	today := max(during(delta.Topics()[i].Was.Produce, units.Day), 1)
 	permille := (intmath.MulDiv(during(t.Produce, units.Day), 10_000, today) + 5) / 10
-	return core.Pair{Key: prefix + "topic.produce", Value: notation.FactorText(permille, 1000)}, true
+	return conf.ReadEdit(prefix+"topic.produce", notation.FactorText(permille, 1000)), true
 }
 
 func (u solvedThroughput) state(de *describer, r *Solution, a *search.Attempt) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -27,7 +28,7 @@ func draftOf(t *testing.T, settings []string) (brief.Draft, core.Input) {
 	var in cluster.Input
 	for _, setting := range settings {
 		key, value, _ := strings.Cut(setting, "=")
-		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, conf.ReadEdit(key, value))
 	}
 	s := scenario.Load(scenario.Request{Input: in})
 	topic := s.Topic(nil)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -88,7 +89,7 @@ func TestAnyDraftFitsTheWidthOfTheScreen(t *testing.T) {
 	for i := range 50 {
 		d.Bars = append(d.Bars, brief.Bar{Label: "1 " + strings.Repeat("/directory", 12), Used: 1e9, Peak: 2e9, Size: 3e9, Note: "full in 3 to 6 d"})
 		d.Assumed = append(d.Assumed, core.Assumption{Key: "retention.ms", Value: "7d"})
-		fix := brief.Fix{Settings: []core.Pair{{Key: "disk", Value: fmt.Sprintf("%dTB", i+2)}}, Effect: "peaks at 80 %", Change: effect.Effect{Loss: effect.Retained}}
+		fix := brief.Fix{Settings: conf.Edits{conf.Disk.ToText(fmt.Sprintf("%dTB", i+2))}, Effect: "peaks at 80 %", Change: effect.Effect{Loss: effect.Retained}}
 		d.Add(brief.Entry{Says: brief.Text(fmt.Sprint(i, long)), Fixes: []brief.Fix{fix}})
 	}
 	screen := d.Brief().Screen(brief.Style{})

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -17,7 +17,7 @@ func (d *Draft) Proposed(key string) (values []string) {
 	for _, e := range d.entries {
 		for _, fix := range e.Fixes {
 			for _, p := range fix.Settings {
-				if p.Key == key {
+				if p.Target() == key {
 					values = append(values, p.Value)
 				}
 			}
@@ -27,22 +27,22 @@ func (d *Draft) Proposed(key string) (values []string) {
 }
 
 // Arguments returns each setting as key=value. An empty list stays empty, and nil stays nil.
-func Arguments(settings []core.Pair) []string {
+func Arguments(settings conf.Edits) []string {
 	if settings == nil {
 		return nil
 	}
 	arguments := make([]string, len(settings))
 	for i, p := range settings {
-		arguments[i] = p.Key + "=" + p.Value
+		arguments[i] = p.Target() + "=" + p.Value
 	}
 	return arguments
 }
 
 // AsTyped returns settings as they stand on a command line.
-func AsTyped(settings ...core.Pair) string { return strings.Join(Arguments(settings), " ") }
+func AsTyped(settings ...conf.Edit) string { return strings.Join(Arguments(settings), " ") }
 
 // Balancing is the setting of a fix that evens out the disks.
-var Balancing = core.Pair{Key: "placement", Value: "balanced"}
+var Balancing = conf.Edit{Key: "placement", Value: "balanced"}
 
 // LosslessFirst sorts the fixes for a disk that is too full by the records that they delete.
 func LosslessFirst(fixes []Fix) {

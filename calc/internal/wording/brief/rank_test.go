@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -16,7 +16,7 @@ import (
 func fixes(settings ...string) (all []brief.Fix) {
 	for _, s := range settings {
 		key, value, _ := strings.Cut(s, "=")
-		all = append(all, brief.Fix{Settings: []core.Pair{{Key: key, Value: value}}})
+		all = append(all, brief.Fix{Settings: conf.Edits{conf.ReadEdit(key, value)}})
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
@@ -128,7 +129,7 @@ func (OffsetsGrow) Phrase(w Words) Phrase {
 }
 
 // CleanerOff is the setting that disables the log cleaner.
-type CleanerOff core.Pair
+type CleanerOff conf.Edit
 
 // Phrase returns the cause and the step.
 func (c CleanerOff) Phrase(w Words) Phrase {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
@@ -64,7 +64,7 @@ func (h *headline) shortenScheduledLoss() bool {
 // Pattern is the settings that shape the traffic of some topics.
 type Pattern struct {
 	Topics   string // such as "topic orders"; "" if there is no other
-	Settings []core.Pair
+	Settings conf.Edits
 }
 
 // mostScheduled is the length of the table of scheduled changes. Those that lose records come on top of that.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -72,20 +72,20 @@ func (DeletesOlder) NamesTopics() {}
 // KeepOwnValue names the topics that a changed default does not reach.
 type KeepOwnValue struct {
 	Topics  Names
-	Setting core.Pair
+	Setting conf.Edit
 }
 
 // Phrase returns words such as "orders keeps its own retention.ms".
 func (k KeepOwnValue) Phrase(w brief.Words) brief.Phrase {
 	if len(k.Topics) == 1 {
-		return w.Say("topic %s keeps its own %s", k.Topics, k.Setting.Key)
+		return w.Say("topic %s keeps its own %s", k.Topics, k.Setting.Target())
 	}
-	return w.Say("topics %s keep their own %s", k.Topics, k.Setting.Key)
+	return w.Say("topics %s keep their own %s", k.Topics, k.Setting.Target())
 }
 
 // HowToChange returns the sentence with the setting that would reach the first topic.
 func (k KeepOwnValue) HowToChange(w brief.Words) brief.Phrase {
-	return w.Say("to change a topic's own value, name the topic, as in %s", k.Topics[0]+":"+k.Setting.Key+"="+k.Setting.Value)
+	return w.Say("to change a topic's own value, name the topic, as in %s", k.Topics[0]+":"+k.Setting.Target()+"="+k.Setting.Value)
 }
 
 // DeletesRemote names the topics whose only loss is that of their remote segments. It is empty for a single, unnamed topic.

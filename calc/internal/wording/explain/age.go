@@ -3,7 +3,7 @@ package explain
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -268,12 +268,12 @@ func (y YoungRecord) Explain(w brief.Words) Explanation {
 // Overrides is the age of an oldest record that has not expired, although it is above a retention time of the brokers.
 type Overrides struct {
 	Age, Retention units.Millis
-	Overridden     core.Pair
+	Overridden     conf.Edit
 }
 
 // Phrase returns words such as "5-day-old records are normal: the retention of 7 d overrides log.retention.hours=24".
 func (o Overrides) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("%s: the retention of %s overrides %s", brief.NormalAge(o.Age), o.Retention, o.Overridden.Key+"="+o.Overridden.Value)
+	return w.Say("%s: the retention of %s overrides %s", brief.NormalAge(o.Age), o.Retention, o.Overridden.Target()+"="+o.Overridden.Value)
 }
 
 // Explain names the order of precedence.

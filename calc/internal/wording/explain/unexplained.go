@@ -3,7 +3,7 @@ package explain
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -49,7 +49,7 @@ type Hypothesis struct {
 	Suspect Suspect
 	Count   int64
 	Rate    measured.PerDay
-	Setting core.Pair
+	Setting conf.Edit
 }
 
 // Phrase returns the cause in a few words.

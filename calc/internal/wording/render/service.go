@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -38,7 +39,7 @@ type Service struct {
 	PriceOf func(provider.Fix) brief.Part
 	// PeakWith is the effect of some settings on the brokers' disks in another question, or "". That question may know more than a check,
 	// such as the end of a load. It may be nil.
-	PeakWith func(settings []core.Pair) (effect string, isFull bool)
+	PeakWith func(settings conf.Edits) (effect string, isFull bool)
 	// IsUnreached reports whether a fix sets a size limit that no partition reaches at the specified throughput. It may be nil.
 	IsUnreached func(provider.Fix) bool
 }

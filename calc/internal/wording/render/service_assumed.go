@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
@@ -26,7 +27,7 @@ func (c *Service) leadWithNeed(own *brief.Entry) {
 			own.Causes = slices.Insert(own.Causes, 0, brief.Part(w.Say("%s, %s", brief.Assuming{Values: assumed}, own.Headline)))
 			own.Headline = brief.Finding{Fact: brief.OnService{Service: c.Request.Service.Name, Fact: brief.Needs{Settings: brief.Arguments(c.fix(f).Settings)}}}
 		}
-		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, core.Pair{Key: f.Key, Value: f.Value}) }); i > 0 {
+		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, conf.ReadEdit(f.Key, f.Value)) }); i > 0 {
 			own.Fixes = slices.Concat(own.Fixes[i:i+1], own.Fixes[:i], own.Fixes[i+1:])
 		}
 		return
@@ -39,16 +40,16 @@ func (c *Service) assumptionsChangedBy(f provider.Fix) (values []string) {
 	if f.Loses || len(f.Unset) > 0 {
 		return nil
 	}
-	for _, p := range append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
-		_, isOption := provider.OptionOf(p.Key)
-		isCount := settingOf(core.Assumption{Key: p.Key}) == "partitions"
-		i := slices.IndexFunc(c.Assumed, func(a core.Assumption) bool { return a.Key == p.Key })
+	for _, p := range append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...) {
+		_, isOption := provider.OptionOf(p.Target())
+		isCount := settingOf(core.Assumption{Key: p.Target()}) == "partitions"
+		i := slices.IndexFunc(c.Assumed, func(a core.Assumption) bool { return a.Key == p.Target() })
 		switch {
-		case i >= 0 && (isCount || slices.Contains([]string{"plan", "units", "brokers", "broker.size", "throughput"}, p.Key)):
-			values = append(values, p.Key+"="+c.Assumed[i].Value)
-		case isOption && slices.ContainsFunc(c.Request.Given(), func(given core.Pair) bool { return given.Key == p.Key }):
+		case i >= 0 && (isCount || slices.Contains([]string{"plan", "units", "brokers", "broker.size", "throughput"}, p.Target())):
+			values = append(values, p.Target()+"="+c.Assumed[i].Value)
+		case isOption && slices.ContainsFunc(c.Request.Given(), func(given conf.Edit) bool { return given.Key == p.Target() }):
 			return nil
-		case !isOption && p.Key != "placement" && (f.Key != "brokers" || !isCount):
+		case !isOption && p.Target() != "placement" && (f.Key != "brokers" || !isCount):
 			return nil // more brokers come with a partition count only if none was specified
 		}
 	}

@@ -251,7 +251,7 @@ func (c *Service) disk() brief.Fullest {
 	if c.Usage.Scope != provider.BrokerStorage {
 		return brief.TheInstance
 	}
-	if slices.ContainsFunc(c.Request.Given(), func(p core.Pair) bool { return p.Key == "volumes" && p.Value != "1" }) {
+	if slices.ContainsFunc(c.Request.Given(), func(p conf.Edit) bool { return p.Key == "volumes" && p.Value != "1" }) {
 		return brief.FullestLogDir
 	}
 	return brief.FullestBroker
@@ -345,7 +345,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	shared := all
 	var ofNewTopic, partial []brief.Fix
 	for _, f := range c.Decides.Fixes {
-		hasKey := func(other brief.Fix) bool { return len(other.Settings) > 0 && other.Settings[0].Key == f.Key }
+		hasKey := func(other brief.Fix) bool { return len(other.Settings) > 0 && other.Settings[0].Target() == f.Key }
 		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
 			continue
 		}
@@ -401,7 +401,7 @@ func (c *Service) removesPartitions(f provider.Fix) bool {
 }
 
 // peakInQuestion is [Service.PeakWith] for a fix that changes the size of the brokers' disks.
-func (c *Service) peakInQuestion(f provider.Fix, settings []core.Pair) (effect string, isFull bool) {
+func (c *Service) peakInQuestion(f provider.Fix, settings conf.Edits) (effect string, isFull bool) {
 	if c.PeakWith == nil || f.Key != "disk" || c.Usage == nil || c.Usage.Scope != provider.BrokerStorage {
 		return "", false
 	}
@@ -419,9 +419,9 @@ func (c *Service) breachesOther(changed provider.Request, disksAreJudged bool) b
 
 // fix describes a fix that has been verified.
 func (c *Service) fix(f provider.Fix) brief.Fix {
-	fix, changed := brief.Fix{Settings: []core.Pair{}, Change: effectOf(f)}, c.Request
-	for _, p := range append([]core.Pair{{Key: f.Key, Value: f.Value}}, f.Also...) {
-		if p.Key != "" {
+	fix, changed := brief.Fix{Settings: conf.Edits{}, Change: effectOf(f)}, c.Request
+	for _, p := range append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...) {
+		if p.Target() != "" {
 			fix.Settings = append(fix.Settings, p)
 		}
 	}

@@ -167,7 +167,7 @@ func verdictOf(v provider.Verdict) verdictJSON {
 	for _, f := range v.Fixes {
 		fix := fixJSON{Text: f.Text, Key: f.Key, Value: f.Value, Unset: f.Unset, Loses: f.Loses}
 		for _, p := range f.Also {
-			fix.Also = append(fix.Also, changeJSON{p.Key, p.Value})
+			fix.Also = append(fix.Also, changeJSON{p.Target(), p.Value})
 		}
 		j.Fixes = append(j.Fixes, fix)
 	}

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/pullrequest"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -50,7 +50,7 @@ func (in Input) Load(read func([]inventory.Source, inventory.Options) *inventory
 	common := cluster.Input{Files: Side("", []string{"running.txt", in.running})}
 	for pair := range strings.FieldsSeq(in.settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		common.Settings = append(common.Settings, core.Pair{Key: key, Value: value})
+		common.Settings = append(common.Settings, conf.ReadEdit(key, value))
 	}
 	s := scenario.Load(scenario.Request{Input: common, Read: read})
 	c, err := pullrequest.Apply(s, Side("base", in.Files), Side("head", in.Files))

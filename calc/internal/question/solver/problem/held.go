@@ -1,8 +1,7 @@
 package problem
 
 import (
-	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -24,7 +23,7 @@ func (p *Problem) Held() []HeldValue { return p.Question.held }
 func (p *Problem) HeldConfig(topic string) map[string]int64 { return p.Question.heldConfig(topic) }
 
 // HeldSettings returns the held values as the user must enter them.
-func (p *Problem) HeldSettings() []core.Pair { return p.Question.heldSettings() }
+func (p *Problem) HeldSettings() conf.Edits { return p.Question.heldSettings() }
 
 func (q Question) heldConfig(topic string) map[string]int64 {
 	for _, h := range q.held {
@@ -35,13 +34,13 @@ func (q Question) heldConfig(topic string) map[string]int64 {
 	return nil
 }
 
-func (q Question) heldSettings() (settings []core.Pair) {
+func (q Question) heldSettings() (settings conf.Edits) {
 	for _, h := range q.held {
 		value := units.Millis(h.Value).Text()
 		if q.For == SizeLimit {
 			value = units.Bytes(h.Value).ShortText()
 		}
-		settings = append(settings, core.Pair{Key: names.WithTopic(h.Topic, h.Key), Value: value})
+		settings = append(settings, conf.Edit{Topic: h.Topic, Key: h.Key, Value: value})
 	}
 	return settings
 }

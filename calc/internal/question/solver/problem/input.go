@@ -22,7 +22,7 @@ type Input struct {
 	ServiceID     string      // the service that the user has chosen, or ""
 	LeastBrokers  int         // the count below which a search need not look, or 0
 	LargestListed units.Bytes // see [scenario.Variation]
-	Settings      []core.Pair
+	Settings      conf.Edits
 	Assumed       []core.Assumption // what the caller has supplied in the user's place
 	Added         []string          // the topics that a change creates
 	Paused        []string          // the topics with a replica that is moving between log directories

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
@@ -242,7 +241,7 @@ func (p *Problem) simplifyTopics() {
 // checkCluster checks that there are enough brokers and racks.
 func (p *Problem) checkCluster() error {
 	var errs []error
-	brokers := core.Pair{Key: "brokers", Value: strconv.Itoa(p.Brokers)}
+	brokers := conf.Brokers.To(int64(p.Brokers))
 	switch rf := p.Replication(); {
 	case rf > maxBrokers:
 		errs = append(errs, scenario.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))

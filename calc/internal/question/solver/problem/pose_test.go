@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem/problemtest"
@@ -98,7 +98,7 @@ func TestAVariantLeavesItsProblemAsItWas(t *testing.T) {
 	t.Parallel()
 	p, err := pose("", Retention, orders+"brokers=6 disk=2TB")
 	require.NoError(t, err)
-	more, err := p.With([]core.Pair{{Key: "brokers", Value: "9"}}, progress.New(nil))
+	more, err := p.With(conf.Edits{{Key: "brokers", Value: "9"}}, progress.New(nil))
 	require.NoError(t, err)
 	forBrokers, err := p.For(Brokers, progress.New(nil))
 	require.NoError(t, err)

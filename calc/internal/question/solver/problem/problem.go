@@ -3,6 +3,7 @@ package problem
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -79,9 +80,9 @@ type Problem struct {
 	Units            format.Units // in which a solved size is rounded and printed
 
 	// How the input was read.
-	Typed            []core.Pair // the user's settings
-	TotalStorage     string      // see [scenario.Scenario.StorageText]
-	Unused           []string    // keys
+	Typed            conf.Edits // the user's settings
+	TotalStorage     string     // see [scenario.Scenario.StorageText]
+	Unused           []string   // keys
 	Assumed          []core.Assumption
 	Warnings         []string
 	RacksAssumed     bool

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -25,7 +24,7 @@ func suitsServiceOfFiles(c *scenario.Cluster, q Question) bool {
 		return false
 	}
 	hasOneDisk := c.Service.Limits.Scope == provider.InstanceStorage
-	describesBrokers := names.HasKey(c.Typed, string(Brokers)) || names.HasKey(c.Typed, string(Disk)) && !hasOneDisk
+	describesBrokers := c.Typed.Has(string(Brokers)) || c.Typed.Has(string(Disk)) && !hasOneDisk
 	if c.Service.PerBroker() { // the customer chooses the brokers and their disks, so every target applies
 		return true
 	}

@@ -3,7 +3,7 @@ package problem
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
@@ -13,8 +13,8 @@ import (
 // This file writes settings so that they take effect if the user adds them to the input.
 
 // TypedValue returns the value of one of the user's settings.
-func TypedValue(typed []core.Pair, key string) (string, bool) {
-	if i := slices.IndexFunc(typed, func(p core.Pair) bool { return p.Key == key }); i >= 0 {
+func TypedValue(typed conf.Edits, key string) (string, bool) {
+	if i := slices.IndexFunc(typed, func(p conf.Edit) bool { return p.Target() == key }); i >= 0 {
 		return typed[i].Value, true
 	}
 	return "", false
@@ -35,17 +35,17 @@ func (p *Problem) KeyOf(t *cluster.Topic, key string) string {
 }
 
 // ForAll returns the settings that give all topics, or all disks, one value.
-func (p *Problem) ForAll(key, value string) (settings []core.Pair) {
+func (p *Problem) ForAll(key, value string) (settings conf.Edits) {
 	if key == "disk" {
-		return p.Scenario.AsOrdered(append([]core.Pair{{Key: key, Value: value}}, p.Scenario.PathsWithoutSizes()...))
+		return p.Scenario.AsOrdered(append(conf.Edits{{Key: key, Value: value}}, p.Scenario.PathsWithoutSizes()...))
 	}
 	for i := range p.Topics.Topics {
 		if t := &p.Topics.Topics[i]; p.hasOwn(t, key) {
-			settings = append(settings, core.Pair{Key: t.Name + ":" + key, Value: value})
+			settings = append(settings, conf.Edit{Topic: t.Name, Key: key, Value: value})
 		}
 	}
 	if len(settings) < len(p.Topics.Topics) {
-		settings = slices.Insert(settings, 0, core.Pair{Key: key, Value: value})
+		settings = slices.Insert(settings, 0, conf.Edit{Key: key, Value: value})
 	}
 	return settings
 }
@@ -66,12 +66,12 @@ func (p *Problem) DiskSetting(perBroker units.Bytes) (value string, total units.
 }
 
 // SolvedSettings returns the retention time or the size limit that each varied topic has among some topics, whichever is solved for.
-func (p *Problem) SolvedSettings(topics *cluster.Description) (settings []core.Pair) {
+func (p *Problem) SolvedSettings(topics *cluster.Description) (settings conf.Edits) {
 	for _, i := range p.Varied {
 		t := &topics.Topics[i]
 		in := topics.TopicInput(t)
 		key := p.SolvedKey(in)
-		settings = append(settings, core.Pair{Key: p.PrefixOf(t) + key, Value: in.Get(key)})
+		settings = append(settings, conf.ReadEdit(p.PrefixOf(t)+key, in.Get(key)))
 	}
 	return settings
 }

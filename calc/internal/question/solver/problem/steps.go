@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
@@ -11,8 +12,8 @@ import (
 // This file removes the scheduled changes that would replace the solved value during the simulation.
 
 // isSolved reports whether a setting is the retention that is solved for.
-func (p *Problem) isSolved(setting core.Pair) bool {
-	row, _, _ := core.SettingOf(setting.Key)
+func (p *Problem) isSolved(setting conf.Edit) bool {
+	row, _, _ := core.SettingOf(setting.Target())
 	key := strings.TrimPrefix(row.Key, "local.")
 	return p.Target == Retention && key == "retention.ms" || p.Target == SizeLimit && key == "retention.bytes"
 }
@@ -47,7 +48,7 @@ func (p *Problem) changesBesideSolved(changes []cluster.Change) (kept []cluster.
 func (p *Problem) dropSolvedSteps() (dropped bool) {
 	isSolved := func(field string) bool {
 		key, _, _ := strings.Cut(field, "=")
-		return p.isSolved(core.Pair{Key: key})
+		return p.isSolved(conf.ReadEdit(key, ""))
 	}
 	for _, i := range p.Varied {
 		t := &p.Topics.Topics[i]

@@ -3,7 +3,7 @@ package problem
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/solver/progress"
@@ -13,7 +13,7 @@ import (
 // This file has all the ways from one problem to another. None changes the first.
 
 // With poses the same question with some settings added to the input.
-func (p *Problem) With(settings []core.Pair, meter *progress.Meter) (*Problem, error) {
+func (p *Problem) With(settings conf.Edits, meter *progress.Meter) (*Problem, error) {
 	q := p.Question
 	// The changed input must not lead to another target. With only a load it cannot, and a named target would need the brokers.
 	if !p.OnlyLoad {

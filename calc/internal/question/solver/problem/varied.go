@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -138,12 +137,12 @@ func (p *Problem) chooseVaried() error {
 		}
 		deleting = append(deleting, i)
 		// A service's default is stored among the topic's settings, but is not the user's choice.
-		if p.Service.IsDefault(t, key) || !names.HasKey(t.Settings, key) {
+		if p.Service.IsDefault(t, key) || !t.Settings.Has(key) {
 			inherited = append(inherited, i)
 		}
 		for _, p := range p.Input.Settings {
-			if row, _, _ := core.SettingOf(p.Key); row.Key == key {
-				typed = p.Key
+			if row, _, _ := core.SettingOf(p.Target()); row.Key == key {
+				typed = p.Target()
 			}
 		}
 	}
@@ -183,8 +182,8 @@ func (p *Problem) chooseLimited() error {
 	for i := range p.Topics.Topics {
 		t := &p.Topics.Topics[i]
 		key := SizeKey(p.Topics.TopicInput(t))
-		entered := slices.ContainsFunc(p.Input.Settings, func(p core.Pair) bool {
-			row, _, _ := core.SettingOf(strings.TrimPrefix(p.Key, t.Name+":"))
+		entered := slices.ContainsFunc(p.Input.Settings, func(p conf.Edit) bool {
+			row, _, _ := core.SettingOf(strings.TrimPrefix(p.Target(), t.Name+":"))
 			return row.Key == key
 		})
 		switch {

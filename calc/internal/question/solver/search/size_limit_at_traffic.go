@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -97,7 +97,7 @@ func (u atTrafficSearch) withTodaysLimits(guaranteed *Attempt) (*Attempt, fit.Co
 }
 
 // settingsFor returns the size limits of the varied topics as the settings of a solution.
-func (u atTrafficSearch) settingsFor(topics *cluster.Description) []core.Pair {
+func (u atTrafficSearch) settingsFor(topics *cluster.Description) conf.Edits {
 	return append(u.problem.SolvedSettings(topics), u.problem.HeldSettings()...)
 }
 

@@ -3,8 +3,8 @@ package search
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -254,7 +254,7 @@ func (u throughput) withFactor(x int64) *cluster.Description {
 	if !u.problem.ScalesSome() {
 		return scaled
 	}
-	rates := slices.DeleteFunc(scaled.Settings, func(p core.Pair) bool { return !keyset.OwnRates.Has(p.Key) })
+	rates := slices.DeleteFunc(scaled.Settings, func(p conf.Edit) bool { return !keyset.OwnRates.Has(p.Key) })
 	some := *u.problem.Topics
 	some.Topics = slices.Clone(some.Topics)
 	for i, own := range scaled.Topics {

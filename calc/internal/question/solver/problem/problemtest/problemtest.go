@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 )
@@ -15,7 +15,7 @@ func Load(service, target, settings string) *scenario.Scenario {
 	in := scenario.Request{ServiceID: service}
 	for pair := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(pair, "=")
-		in.Settings = append(in.Settings, core.Pair{Key: key, Value: value})
+		in.Settings = append(in.Settings, conf.ReadEdit(key, value))
 		if topic := names.TopicOf(key); topic != "" && !slices.Contains(in.Topics, topic) {
 			in.Topics = append(in.Topics, topic)
 		}

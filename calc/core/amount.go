@@ -8,18 +8,19 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// Alone returns an input that has only this setting. The error is that of [Input.Set].
-func (p Pair) Alone() (in Input, err error) {
-	err = in.Set(p.Key, p.Value)
+// Alone returns an input that has only one setting. The error is that of [Input.Set].
+func Alone(key, text string) (in Input, err error) {
+	err = in.Set(key, text)
 	return in, err
 }
 
-// Amount returns the size, duration or rate that a pair gives to a setting. ok is false for a pair with another key, and as for [ParseAmount].
-func (p Pair) Amount[T conf.Amount](k conf.Key[T]) (value T, ok bool) {
-	if p.Key != k.String() {
-		return value, false
+// AmountIn returns the size, duration or rate that the first edit of a key without a topic gives to it. ok is false without such an
+// edit, and as for [ParseAmount].
+func AmountIn[T conf.Amount](k conf.Key[T], edits ...conf.Edit) (value T, ok bool) {
+	if all := conf.Edits(edits); all.Has(k.String()) {
+		return ParseAmount(k, all.Get(k.String()))
 	}
-	return ParseAmount(k, p.Value)
+	return value, false
 }
 
 // ParseAmount reads a value of a setting, without checking its bounds. ok is false if the text is unreadable, or if it is a word or
@@ -30,9 +31,9 @@ func ParseAmount[T conf.Amount](k conf.Key[T], text string) (value T, ok bool) {
 }
 
 // Parsed is [ParseAmount] for a key that is known only at run time. The result has one of the types of [Kind.Parse], or is nil.
-func (p Pair) Parsed() any {
-	if i, known := slotOf[p.Key]; known {
-		return slots[i].amount(p.Value)
+func Parsed(key, text string) any {
+	if i, known := slotOf[key]; known {
+		return slots[i].amount(text)
 	}
 	return nil
 }

@@ -27,30 +27,30 @@ func TestPairParsed(t *testing.T) {
 		{"cleanup.policy", "compact"}: nil,
 		{"retention", "2d"}:           nil,
 	} {
-		assert.Equal(t, want, p.Parsed(), p)
+		assert.Equal(t, want, Parsed(p.Key, p.Value), p)
 	}
 }
 
-func TestPairAmountIsOnlyOfItsKey(t *testing.T) {
+func TestTheAmountOfAnEditIsOnlyOfItsKey(t *testing.T) {
 	for p, want := range map[Pair]units.Millis{
-		{"retention.ms", "2d"}: 2 * units.Day, {"segment.ms", "2d"}: 0, {"retention.ms", "forever"}: 0, {"retention.ms", ""}: 0,
+		{"retention.ms", "2d"}: 2 * units.Day, {"segment.ms", "2d"}: 0, {"retention.ms", "forever"}: 0, {"retention.ms", ""}: 0, {"a:retention.ms", "2d"}: 0,
 	} {
-		got, ok := p.Amount(conf.RetentionMs)
+		got, ok := AmountIn(conf.RetentionMs, conf.ReadEdit(p.Key, p.Value))
 		assert.Equal(t, want, got, p)
 		assert.Equal(t, want > 0, ok, p)
 	}
 }
 
-func TestAppliedPairsKeepTheirText(t *testing.T) {
+func TestAppliedEditsKeepTheirText(t *testing.T) {
 	var in Input
-	in.Apply(Pair{"retention.ms", "1d"}, Pair{"retention.ms", "168h"}, Pair{"segment.ms", "soon"})
+	in.Apply(conf.RetentionMs.To(units.Day), conf.RetentionMs.ToText("168h"), conf.SegmentMs.ToText("soon"))
 	assert.Equal(t, "168h", in.Text(conf.RetentionMs))
 	assert.True(t, in.Differs(Defaults(), "retention.ms"))
 	assert.False(t, in.Differs(Defaults(), "segment.bytes"))
 	_, err := NewScenario(in)
 	require.ErrorContains(t, err, "segment.ms")
 
-	other, err := Pair{"retention.ms", "48h"}.Alone()
+	other, err := Alone("retention.ms", "48h")
 	require.NoError(t, err)
 	in.CopyFrom(other, "retention.ms")
 	in.CopyFrom(other, "segment.ms")
@@ -78,7 +78,7 @@ func TestRatesOfASeriesValue(t *testing.T) {
 	assert.Equal(t, fast, last)
 
 	const repeating = series + "2h:repeat 1h"
-	_, err := Pair{"produce.series", repeating}.Alone()
+	_, err := Alone("produce.series", repeating)
 	require.NoError(t, err)
 	assert.Equal(t, want, maps.Collect(SeriesRates(repeating)))
 	_, ok = LastRate(repeating)
