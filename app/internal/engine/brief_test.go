@@ -60,7 +60,7 @@ func TestEveryFixRemovesTheFailure(t *testing.T) {
 		for _, fix := range b.Fixes {
 			p := open(t, fragment)
 			p.press(fix)
-			assert.True(t, p.IsValid(), p.Link())
+			assert.True(t, p.Partition.IsValid(), p.Link())
 			assert.NotEqual(t, "fails", briefOf(p).Status, "%s with %s", fragment, fix.Label)
 		}
 	}
@@ -78,8 +78,8 @@ func TestPastedSizesReachThePlan(t *testing.T) {
 	p := open(t, "")
 	files := openRunning(t, checkFiles+"running-cluster-a.topics.txt", checkFiles+"running-cluster-a.log-dirs.txt").Running.Files
 	pasted := p.paste(string(files[0].Data), string(files[1].Data))
-	p.Replace(p.WithFurtherTopics(pasted.Others))
-	assert.True(t, p.InfersThroughput(), p.Link())
+	p.Partition.Replace(p.Partition.WithFurtherTopics(pasted.Others))
+	assert.True(t, p.Partition.InfersThroughput(), p.Link())
 	assert.Len(t, p.plan().Topics, 3)
 }
 

@@ -20,7 +20,7 @@ func TestSharedFigureKeepsTry(t *testing.T) {
 	} {
 		p := open(t, "v=1&"+fragment)
 		figure := get(p, view.CardPanel, func(r *view.Request) {
-			r.Item, r.Options = link.PartLog, p.Options.With(view.CardSite, "https://example.com/")
+			r.Item, r.Options = link.PartLog, p.Partition.Options.With(view.CardSite, "https://example.com/")
 		})
 		assert.Regexp(t, want, figure.Markdown, figure.Problems)
 		assert.Len(t, figure.Files, 2)

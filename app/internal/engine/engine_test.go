@@ -42,13 +42,13 @@ func (p *page) Cancel(view.Request) {}
 
 // get returns a panel for the whole state.
 func get[T any](p *page, panel view.Panel[T], changes ...func(*view.Request)) *T {
-	r := p.CursorRequest()
-	r.Options = p.Options
+	r := p.Partition.CursorRequest()
+	r.Options = p.Partition.Options
 	switch isOfPlan := strings.HasPrefix(panel.Name, view.PlanPanel.Name); {
 	case isOfPlan && p.ShowsPlan():
-		r = p.PlanRequest()
+		r = p.Plan.Request()
 	case isOfPlan:
-		r = view.Request{Plan: new(p.PlanWith(link.MoreList))}
+		r = view.Request{Plan: new(p.Handover.PartitionAsPlan(link.MoreList))}
 	case p.ShowsPlan():
 		r.Settings, r.Options = p.Scenario().Entered(), p.Scenario().Options
 	}
@@ -73,7 +73,7 @@ func completed[T any](t *testing.T, data *T, ask func() *view.Plan) *T {
 
 func (p *page) press(a view.Action) {
 	if a.Act == view.ActFix && p.ShowsPlan() {
-		p.SetFields("", link.Decode(a.Value)...)
+		p.Plan.SetFields("", link.Decode(a.Value)...)
 	} else if a.Act == view.ActApply || a.Act == view.ActFix {
 		p.Apply(link.Decode(a.Value)...)
 	} else {
@@ -118,7 +118,7 @@ func (p *page) visitAll() {
 	get(p, view.TieredPanel)
 	get(p, view.MetadataPanel)
 	for _, name := range []string{link.SizingView, link.ClusterView, link.ServiceView} {
-		p.Replace(view.LinkOfDocument(view.DocumentOfLink(p.With(link.View, name))))
+		p.Partition.Replace(view.LinkOfDocument(view.DocumentOfLink(p.Partition.With(link.View, name))))
 		get(p, view.PlanPanel)
 	}
 	get(p, view.PlanDetailPanel)
@@ -132,15 +132,15 @@ func TestGarbageInSettingsKeepsTheLastResult(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	p := open(t, small)
-	valid := p.Valid
+	valid := p.Partition.Valid
 	for _, row := range core.Settings() {
 		for _, value := range garbage {
 			p.Set(row.Key, value)
 			again, problems := link.Parse(p.Link())
 			assert.Empty(t, problems, p.Link())
-			assert.Equal(t, p.Pairs(), again.Entered())
-			if p.Field(row.Key).Problem != "" {
-				assert.Equal(t, valid, p.Valid, p.Link())
+			assert.Equal(t, p.Partition.Pairs(), again.Entered())
+			if p.Partition.Field(row.Key).Problem != "" {
+				assert.Equal(t, valid, p.Partition.Valid, p.Link())
 				assert.NotEmpty(t, p.Notices(), p.Link())
 			}
 			p.Open(small)
@@ -329,8 +329,8 @@ func TestPaste(t *testing.T) {
 	p := open(t, "")
 	result := p.paste("log.retention.hours=24\n", "Topic: orders\tPartitionCount: 12\tReplicationFactor: 3\tConfigs: segment.bytes=104857600\n")
 	assert.Empty(t, result.Errors)
-	assert.Equal(t, "12", p.Field("partitions").Text)
-	assert.Equal(t, "1d", p.Field("retention.ms").Text)
+	assert.Equal(t, "12", p.Partition.Field("partitions").Text)
+	assert.Equal(t, "1d", p.Partition.Field("retention.ms").Text)
 
 	before := p.Link()
 	assert.NotEmpty(t, p.paste("\x00\x01").Errors)

@@ -18,7 +18,7 @@ func TestTheFixForOrphanedSegmentsIsExportedForTheTopic(t *testing.T) {
 		_, warnings := p.export(view.ExportCommand)
 		assert.Contains(t, warnings, "At risk: a restart can make remote data unreadable", metadata)
 
-		p.Set(link.Baseline, p.State.String())
+		p.Set(link.Baseline, p.Partition.State.String())
 		p.Apply(view.Pair{Key: "__remote_log_metadata:retention.ms", Value: "32d"})
 		text, warnings := p.export(view.ExportCommand)
 		assert.Contains(t, text, alter+"retention.ms=2764800000\n", metadata)
@@ -27,7 +27,7 @@ func TestTheFixForOrphanedSegmentsIsExportedForTheTopic(t *testing.T) {
 	}
 
 	p := open(t, tiered+"log.retention.bytes=1GiB")
-	p.Set(link.Baseline, p.State.String())
+	p.Set(link.Baseline, p.Partition.State.String())
 	p.Apply(view.Pair{Key: "__remote_log_metadata:retention.bytes", Value: "-1"})
 	text, _ := p.export(view.ExportCommand)
 	assert.Contains(t, text, alter+"retention.bytes=-1\n")

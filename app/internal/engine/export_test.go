@@ -22,7 +22,7 @@ func (p *page) export(format string) (text, warnings string) {
 
 func TestExportedResourceKeepsTheBaselinesOverrides(t *testing.T) {
 	p := open(t, "v=1&cleanup.policy=compact&min.insync.replicas=2")
-	p.Set(link.Baseline, p.State.String())
+	p.Set(link.Baseline, p.Partition.State.String())
 	p.Set("segment.bytes", "256MiB")
 	for _, format := range []string{view.ExportStrimzi, view.ExportTerraform} {
 		text, _ := p.export(format)
@@ -97,11 +97,11 @@ func TestOnlyAFileSaysWhatATopicHasToday(t *testing.T) {
 		p := open(t, "view=sizing&topic.name=a&topic.produce=70kB/s&replication.factor=3&brokers=5"+c.link)
 		if c.pasted != "" {
 			files := p.readForPlan(c.pasted)
-			p.ReplaceTopics(p.PastedTopics(files, nil), p.PastedFields(files))
+			p.Plan.ReplaceTopics(p.Plan.PastedTopics(files, nil), p.Plan.PastedFields(files))
 			p.typeInto("topic.produce", "70kB/s")
 		}
 		if c.key != "" {
-			p.Enter(view.RowField(0, c.key), c.typed)
+			p.Plan.Enter(view.RowField(0, c.key), c.typed)
 		}
 		p = open(t, p.Link())
 		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand }).Text
@@ -113,7 +113,7 @@ func TestOnlyAFileSaysWhatATopicHasToday(t *testing.T) {
 		resource, _ := log.export(view.ExportStrimzi)
 		assert.Equal(t, c.inLog, strings.Contains(resource, "retention.ms:"), "%s: %s", origin, resource)
 		assert.Equal(t, origin == "a spreadsheet", strings.Contains(resource, "partitions:"), "%s: %s", origin, resource)
-		log.SetTry("retention.ms", "25d")
+		log.Partition.SetTry("retention.ms", "25d")
 		_, warnings := log.export(view.ExportCommand)
 		assert.Contains(t, warnings, c.undo, origin)
 		isUnstated := origin == "solved" || origin == "assumed"
@@ -131,10 +131,10 @@ func TestSimilarTopicsGetDifferentTerraformLabels(t *testing.T) {
 func TestLogOfAScannedTopicNamesWhoIsBehind(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t)
-	p.Open(p.ScannedAddress(0))
-	require.True(t, p.LoadScannedTopic())
-	p.SetTry("retention.ms", "3d")
-	command := get(p, view.LogPanel, func(r *view.Request) { *r = p.WithScannedLog(*r) }).Try.Command
+	p.Open(p.Running.ScannedAddress(0))
+	require.True(t, p.Handover.LoadScannedTopic())
+	p.Partition.SetTry("retention.ms", "3d")
+	command := get(p, view.LogPanel, func(r *view.Request) { *r = p.Handover.WithScannedLog(*r) }).Try.Command
 	assert.Contains(t, command.Warnings[0], "Not yet read by group warehouse")
 	assert.Contains(t, command.Undo[0].Commands[0], "--alter")
 }
@@ -147,7 +147,7 @@ func TestAnEvenTopicIsExportedAsItWasSized(t *testing.T) {
 	} {
 		for _, question := range []string{"disk", view.Fit} {
 			p := open(t, "view=sizing")
-			p.OpenPlan(documentOf(question, cluster+"&disk=1TB", "a topic.produce=1MB/s&retention.ms=1d&replication.factor=3"))
+			p.Plan.Open(documentOf(question, cluster+"&disk=1TB", "a topic.produce=1MB/s&retention.ms=1d&replication.factor=3"))
 			commands := func(r *view.Request) { r.Item = view.ExportCommand }
 			first := get(p, view.PlanExportPanel, commands)
 			assert.Equal(t, count == "3", first.Text == "" && first.Incomplete, "%s %s", question, cluster)
@@ -156,6 +156,6 @@ func TestAnEvenTopicIsExportedAsItWasSized(t *testing.T) {
 		}
 	}
 	p := open(t, "view=sizing")
-	p.OpenPlan(documentOf(view.Fit, "brokers=6&service="+view.AllServices, "a topic.produce=1kB/s&retention.ms=1d&partitions=even"))
+	p.Plan.Open(documentOf(view.Fit, "brokers=6&service="+view.AllServices, "a topic.produce=1kB/s&retention.ms=1d&partitions=even"))
 	assert.Contains(t, get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand }).Text, "--partitions 6 \\\n")
 }

@@ -14,7 +14,7 @@ func TestAChangedLinkIsExportedAfterItsLowerThroughput(t *testing.T) {
 	t.Parallel()
 	for retention, waits := range map[string]bool{"152h": true, "80h": false} {
 		p := open(t, "v=1&topic.produce=10MB/s&retention.ms=3d&partitions=24&replication.factor=3&brokers=6&disk=2TB")
-		p.Set(link.Baseline, p.State.String())
+		p.Set(link.Baseline, p.Partition.State.String())
 		p.Set("topic.produce", "2MB/s")
 		p.Set("retention.ms", retention)
 		text, warnings := p.export(view.ExportCommand)

@@ -56,19 +56,19 @@ func TestAnUnchangedClusterExportsNoCommand(t *testing.T) {
 		}
 
 		p := openFiles(t, files)
-		if started := p.Use(view.ScanPlanPanel, p.RunningRequest()).Data; started.Errors == nil && started.Document.Topics[0].Name != "" {
+		if started := p.Use(view.ScanPlanPanel, p.Running.Request()).Data; started.Errors == nil && started.Document.Topics[0].Name != "" {
 			plans++
-			p.PlanRunning(started.Document)
+			p.Handover.PlanRunning(started.Document)
 			commands := func(r *view.Request) { r.Item = view.ExportCommand }
 			assertNoCommand("Plan", get(p, view.PlanExportPanel, commands))
-			p.Enter("disk", "100TB")
+			p.Plan.Enter("disk", "100TB")
 			assertNoCommand("larger disks", get(p, view.PlanExportPanel, commands))
-			p.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced}, view.Pair{Key: link.Racks, Value: "1"})
+			p.Plan.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced}, view.Pair{Key: link.Racks, Value: "1"})
 			assertNoCommand("the moves", get(p, view.BalancingPanel))
 		}
 
 		p = open(t, "")
-		if p.paste(texts...); p.Options.Lists(link.Today, "complete") { // the whole config of a running topic
+		if p.paste(texts...); p.Partition.Options.Lists(link.Today, "complete") { // the whole config of a running topic
 			pastes++
 			text, warnings := p.export(view.ExportCommand)
 			assertNoCommand("Partition", text+warnings)

@@ -38,19 +38,19 @@ const describedA = "Topic: a\tPartitionCount: 3\tReplicationFactor: 1\tConfigs: 
 
 func openFiles(t *testing.T, files []view.File) *page {
 	p := open(t, "#v=1&view=running")
-	p.OpenRunning(files)
+	p.Running.Open(files)
 	return p
 }
 
 // planRunning starts a plan as the button of the running cluster does.
 func (p *page) planRunning() {
-	started := p.Use(view.ScanPlanPanel, p.RunningRequest()).Data
+	started := p.Use(view.ScanPlanPanel, p.Running.Request()).Data
 	require.Empty(p.t, started.Errors)
-	p.PlanRunning(started.Document)
+	p.Handover.PlanRunning(started.Document)
 }
 
 func (p *page) addToPlan(files []view.File) (problems []string) {
-	p.AddToPlan(files, func(found []string) { problems = found })
+	p.Handover.AddToPlan(files, func(found []string) { problems = found })
 	return problems
 }
 
@@ -83,7 +83,7 @@ func TestTheSizeOfEachDisk(t *testing.T) {
 		for _, disk := range disksOf(p.plan().Cases[0]) {
 			assert.EqualValues(t, 100, disk.Size, name)
 		}
-		assert.Equal(t, "1 TB", p.Plan.Cluster.Get("disk"), name)
+		assert.Equal(t, "1 TB", p.Plan.Document.Cluster.Get("disk"), name)
 
 		for text, problem := range map[string]string{"150 GB": "/d1 on broker 1 already stores 200 GB", "large": "with a unit"} {
 			p.whatIf(view.EachDisk, text)
@@ -96,7 +96,7 @@ func TestTheSizeOfEachDisk(t *testing.T) {
 
 	p := openFiles(t, listedDirs("sizes", "a-0 a-1", "a-2"))
 	p.whatIf(view.EachDisk, "1TB")
-	p.AddToRunning(textFile("df", "node.id=1\n$ df -B1\n/dev/sdb 500000000000 201000000000 299000000000 41% /d1\n"))
+	p.Running.Add(textFile("df", "node.id=1\n$ df -B1\n/dev/sdb 500000000000 201000000000 299000000000 41% /d1\n"))
 	v := scanned(p, view.RunningPanel)
 	assert.Equal(t, map[string]string{"/d1 on broker 1": "500 GB", "/d1 on broker 2": "1 TB"}, capacities(v), "a measurement wins")
 	assert.NotContains(t, plain(v.Headline), "what-if")
@@ -106,7 +106,7 @@ func TestAClusterAndItsPlanHaveOneSetOfFiles(t *testing.T) {
 	t.Parallel()
 	rows := func(p *page) (all []string) {
 		p.EndRender()
-		for _, row := range p.Plan.Topics {
+		for _, row := range p.Plan.Document.Topics {
 			all = append(all, strings.TrimSpace(row.Name+" "+row.Today.Get("retention.ms")+" "+row.Settings.Get("partitions")))
 		}
 		return all
@@ -116,20 +116,20 @@ func TestAClusterAndItsPlanHaveOneSetOfFiles(t *testing.T) {
 		p := openFiles(t, listedDirs("sizes", "a-0 a-1|b-0", "a-2|"))
 		p.whatIf(view.EachDisk, "1TB")
 		p.planRunning()
-		p.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
-		p.RemoveTopic(1)
+		p.Plan.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
+		p.Plan.RemoveTopic(1)
 		add := func(files []view.File) {
 			if onPlan {
 				require.Empty(t, p.addToPlan(files))
 			} else {
-				p.AddToRunning(files)
+				p.Running.Add(files)
 			}
 		}
 		add(textFile("topics", describedA))
 		assert.Equal(t, []string{"a 3d 6"}, rows(p), "the typed value and the removal stay")
 		add(listedDirs("newer sizes", "a-0|a-1 b-0", "a-2|c-0"))
 		assert.Equal(t, []string{"a 3d 6", "c"}, rows(p))
-		assert.Equal(t, p.Running.Files, p.Plan.Files)
+		assert.Equal(t, p.Running.Files, p.Plan.Document.Files)
 		assert.Equal(t, "1TB", p.Running.Settings.Get(view.EachDisk))
 		v := scanned(p, view.RunningPanel)
 		assert.Equal(t, view.OutputReplaced, v.Outputs[0].State)
@@ -150,39 +150,39 @@ func TestFilesThatAPlanCannotUse(t *testing.T) {
 	assert.Contains(t, fmt.Sprint(p.addToPlan(textFile("notes", "hello"))), "unknown format")
 	assert.Len(t, p.Running.Files, 1)
 
-	p.AddToRunning(textFile("notes", "hello"))
+	p.Running.Add(textFile("notes", "hello"))
 	p.EndRender()
-	assert.Len(t, p.Plan.Files, 1)
+	assert.Len(t, p.Plan.Document.Files, 1)
 	assert.Contains(t, allText(t, p.Notices()), "still uses the earlier files")
-	p.RemoveFromRunning("notes")
+	p.Running.Remove("notes")
 	p.EndRender()
 	assert.Empty(t, p.Notices())
 
-	p.AddToRunning([]view.File{view.ExampleSnapshot()})
+	p.Running.Add([]view.File{view.ExampleSnapshot()})
 	p.EndRender()
-	assert.Equal(t, "sizes", p.Plan.Files[0].Name, "that is another cluster")
+	assert.Equal(t, "sizes", p.Plan.Document.Files[0].Name, "that is another cluster")
 }
 
 func TestASeparatePlanKeepsItsOwnFiles(t *testing.T) {
 	t.Parallel()
 	p := openFiles(t, listedDirs("sizes", "a-0 a-1", "a-2"))
 	p.planRunning()
-	plan := *p.Plan
+	plan := *p.Plan.Document
 	plan.Files = listedDirs("sizes", "a-0 a-1", "a-2")
-	p.OpenPlan(plan)
-	p.AddToRunning(listedDirs("newer sizes", "a-0", "a-1 a-2"))
+	p.Plan.Open(plan)
+	p.Running.Add(listedDirs("newer sizes", "a-0", "a-1 a-2"))
 	require.Empty(t, p.addToPlan(textFile("topics", describedA)))
 	p.EndRender()
-	assert.Equal(t, "topics", p.Plan.Files[1].Name)
+	assert.Equal(t, "topics", p.Plan.Document.Files[1].Name)
 	assert.Equal(t, "newer sizes", p.Running.Files[1].Name)
 	assert.Len(t, p.Running.Files, 2)
 
-	p.OpenPlan(store.NewPlan())
-	require.True(t, p.AsksToDiscard(), "only the plan has the added file")
-	p.Discard()
+	p.Plan.Open(store.NewPlan())
+	require.True(t, p.Plan.AsksToDiscard(), "only the plan has the added file")
+	p.Plan.Discard()
 	require.Empty(t, p.addToPlan(listedDirs("empty", "", "", "")))
-	assert.True(t, p.IsNewPlan(), "a plan for a new cluster stays a link")
-	assert.Equal(t, p.Running.Files, p.BalancingRequest().Files)
+	assert.True(t, p.Plan.IsNew(), "a plan for a new cluster stays a link")
+	assert.Equal(t, p.Running.Files, p.Handover.BalancingRequest().Files)
 	assert.Len(t, p.Running.Files, 1)
 }
 
@@ -206,6 +206,6 @@ func TestThePictureHasTheDiskThatOtherFilesFill(t *testing.T) {
 		replicas[i] = fmt.Sprintf("a-%d", i)
 	}
 	p := openFiles(t, listedDirs("sizes", replicas...))
-	p.AddToRunning(textFile("broker-9.txt", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 180G 20G 90% /d1\n"))
+	p.Running.Add(textFile("broker-9.txt", "Filesystem Size Used Avail Use% Mounted on\n/dev/sdb 200G 180G 20G 90% /d1\n"))
 	assert.Equal(t, "200 GiB", capacities(scanned(p, view.RunningPanel))["/d1 on broker 9"])
 }

@@ -19,7 +19,7 @@ import (
 // sharedFigure returns the figure that Share offers for the Partition tab.
 func (p *page) sharedFigure() *view.Card {
 	figure := get(p, view.CardPanel, func(r *view.Request) {
-		r.Item, r.Options = link.PartLog, p.Options.With(view.CardSite, "https://example.com/")
+		r.Item, r.Options = link.PartLog, p.Partition.Options.With(view.CardSite, "https://example.com/")
 	})
 	require.Empty(p.t, figure.Problems)
 	return figure

@@ -13,19 +13,19 @@ import (
 func TestGuardsALinkOrACardWithAnotherAnswerIsRefused(t *testing.T) {
 	t.Parallel()
 	p := open(t, store.ChangeLink(link.Decode("brokers=6&disk=4TB&disk.used=70%25")))
-	p.AddTopic()
-	p.Enter(view.RowField(0, "topic.produce"), "5MB/s")
+	p.Plan.AddTopic()
+	p.Plan.Enter(view.RowField(0, "topic.produce"), "5MB/s")
 	assert.Contains(t, p.headline(), "full after")
 
-	lossy := *p.Plan
+	lossy := *p.Plan.Document
 	lossy.Cluster = lossy.Cluster.Without(view.UsedKey)
-	priced := *p.Plan
+	priced := *p.Plan.Document
 	priced.Cluster = priced.Cluster.With("remote.price", "0.5") // no topic is tiered
 	for name, c := range map[string]struct {
 		plan   view.Document
 		agrees bool
 	}{"without the used space": {lossy, false}, "with another unused value": {priced, true}} {
-		assert.Equal(t, c.agrees, *p.Use(view.LinkCheckPanel, view.Request{Plan: p.Plan, Reopened: &c.plan}).Data, name)
+		assert.Equal(t, c.agrees, *p.Use(view.LinkCheckPanel, view.Request{Plan: p.Plan.Document, Reopened: &c.plan}).Data, name)
 		card := p.Use(view.CardPanel, p.CardRequest(store.SharedLink{State: view.LinkOfDocument(c.plan)}, "")).Data
 		assert.Equal(t, c.agrees, card.Problems == nil, "%s: %s", name, card.Problems)
 		assert.Equal(t, c.agrees, card.SVG != "", name)

@@ -56,7 +56,7 @@ func TestOwnSizeAndRetentionReplaceTheExample(t *testing.T) {
 					p.Set(edit.Key, edit.Value[:n+1])
 				}
 			}
-			assert.ElementsMatch(t, edits, p.Pairs())
+			assert.ElementsMatch(t, edits, p.Partition.Pairs())
 			assert.Regexp(t, `^2[01]\.\d GB`, figureText(get(p, view.LogPanel).Today, "peak"))
 		}
 	}
@@ -66,30 +66,30 @@ func TestTryKeepsTheThroughputOfAMeasuredSize(t *testing.T) {
 	t.Parallel()
 	p := open(t, "partition.size=20GB&retention.ms=7d")
 	today := figureText(get(p, view.LogPanel).Today, "peak")
-	p.SetTry("retention.ms", "14d")
+	p.Partition.SetTry("retention.ms", "14d")
 	log := get(p, view.LogPanel)
 	assert.Equal(t, today, figureText(log.Today, "peak"))
 	assert.Regexp(t, `^(39|4[01])\.\d GB`, figureText(log.Try.Figures, "peak"))
 	assert.Empty(t, log.Try.Caution)
 	assert.Empty(t, p.Text(view.MeasuredRetention))
 
-	p.SetTry("retention.ms", "1d")
+	p.Partition.SetTry("retention.ms", "1d")
 	trial := get(p, view.LogPanel).Try
 	assert.True(t, trial.LosesData)
 	assert.Contains(t, trial.Command.Text, "--add-config retention.ms=86400000")
 	assert.Contains(t, trial.Command.Undo[0].Commands[0], "--describe", "no file shows the old value")
 
-	p.SetTry("retention.ms", "soon")
-	assert.Empty(t, p.ValidTry())
-	assert.NotEmpty(t, p.TryProblem("retention.ms"))
+	p.Partition.SetTry("retention.ms", "soon")
+	assert.Empty(t, p.Partition.ValidTry())
+	assert.NotEmpty(t, p.Partition.TryProblem("retention.ms"))
 	p.Undo()
-	assert.Empty(t, p.Tried())
+	assert.Empty(t, p.Partition.Tried())
 }
 
 func TestTryTheFixOfTheMetadata(t *testing.T) {
 	t.Parallel()
 	p := openExample(t, "KAFKA-15682")
-	require.True(t, p.TryFix(link.Decode(get(p, view.MetadataPanel).Brief.Fixes[0].Value)))
+	require.True(t, p.Partition.TryFix(link.Decode(get(p, view.MetadataPanel).Brief.Fixes[0].Value)))
 	log := get(p, view.LogPanel)
 	assert.Equal(t, "15 d 2 h", figureText(log.Today, "risk"))
 	assert.Equal(t, "never for new segments", figureText(log.Try.Figures, "risk"))
@@ -130,7 +130,7 @@ func TestTryAtAService(t *testing.T) {
 	t.Parallel()
 	try := func(key, value string) *view.Trial {
 		p := openExample(t, "IBM")
-		p.SetTry(key, value)
+		p.Partition.SetTry(key, value)
 		return get(p, view.LogPanel).Try
 	}
 	assert.Regexp(t, "rejects this input", plain(try("retention.bytes", "-1").Rejection.Headline))

@@ -20,7 +20,7 @@ func TestThePagesMovesSayWhichThrottleEndsThem(t *testing.T) {
 	require.NoError(t, err)
 	p := openFiles(t, []view.File{{Name: "snapshot.json", Data: data}})
 	p.planRunning()
-	p.SetFields("", link.Decode("placement=balanced")...)
+	p.Plan.SetFields("", link.Decode("placement=balanced")...)
 	assert.Regexp(t, `--throttle 100000000 .*about 1 hour 29 minutes\. .*copy that fast\. With a throttle below [6-9]\d0000 bytes`, fmt.Sprint(get(p, view.BalancingPanel).Steps))
 }
 

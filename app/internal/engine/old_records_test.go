@@ -19,7 +19,7 @@ func TestAListingOfOneTopicExplainsItsOldRecords(t *testing.T) {
 	require.NoError(t, err)
 	scan := func(text string) *view.Running {
 		p := openRunning(t)
-		p.OpenRunning([]view.File{{Name: "ls.txt", Data: []byte(text)}})
+		p.Running.Open([]view.File{{Name: "ls.txt", Data: []byte(text)}})
 		return scanned(p, view.RunningPanel)
 	}
 	isLateRoll := func(f view.RunningFinding) bool { return f.ID == "segment-not-rolled" }
@@ -46,7 +46,7 @@ func TestAFasterRollCanBeTriedOnAListing(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t, checkFiles+"old-records.txt")
 	p.openTopic("alerts")
-	p.SetTry("segment.ms", "1h")
+	p.Partition.SetTry("segment.ms", "1h")
 	log, _ := p.scannedLog()
 	assert.Nil(t, log.Finding, "it would hide the fixes")
 	assert.NotEmpty(t, log.Try.Figures)

@@ -38,9 +38,9 @@ func TestPastedAutoscalingReachesThePlan(t *testing.T) {
 	pasted := p.readForPlan(scaledCluster)
 	require.Empty(t, pasted.Errors)
 	assert.Contains(t, strings.Join(pasted.Warnings, " "), "starting size")
-	p.AddTopics(nil, p.PastedFields(pasted))
-	p.Enter(view.TodayField("disk.used"), "58%")
-	p.Enter(view.TodayField("disk.growth"), "2GiB/day")
+	p.Plan.AddTopics(nil, p.Plan.PastedFields(pasted))
+	p.Plan.Enter(view.TodayField("disk.used"), "58%")
+	p.Plan.Enter(view.TodayField("disk.growth"), "2GiB/day")
 	// 410 GiB remain up to the maximum.
 	assert.Regexp(t, `maximum of 700 GiB after 20[45] d`, p.headline())
 	assert.Equal(t, p.headline(), p.savedAndOpened().headline())

@@ -28,10 +28,10 @@ func TestPastedDfFillsInToday(t *testing.T) {
 		"unequal hosts":          {df("a", half+twoMore) + df("b", twoMore), "", "brokers=2&disk=1000GiB&disk.used=60%25&log.dirs=2"},
 	} {
 		p := open(t, store.EmptyChangeLink())
-		p.Enter(view.TodayField("brokers"), c.typedBrokers)
-		p.AddTopics(nil, p.PastedFields(p.WithVolumes(p.readForPlan(c.text))))
-		assert.ElementsMatch(t, link.Decode(c.want), p.Plan.Baseline.Cluster, name)
+		p.Plan.Enter(view.TodayField("brokers"), c.typedBrokers)
+		p.Plan.AddTopics(nil, p.Plan.PastedFields(p.Plan.WithVolumes(p.readForPlan(c.text))))
+		assert.ElementsMatch(t, link.Decode(c.want), p.Plan.Document.Baseline.Cluster, name)
 	}
 	p := open(t, "view=sizing")
-	assert.Empty(t, p.WithVolumes(p.readForPlan(df("a", half))).Cluster, "a new cluster has no usage")
+	assert.Empty(t, p.Plan.WithVolumes(p.readForPlan(df("a", half))).Cluster, "a new cluster has no usage")
 }

@@ -37,8 +37,8 @@ func byKey(pairs view.Pairs) map[string]string {
 }
 
 func valuesOf(s *store.Store) values {
-	v := values{Question: s.Plan.Question, Cluster: byKey(s.Plan.Cluster), Partition: s.PartitionAddress(), HasToday: s.Plan.Baseline != nil}
-	if change := view.ChangeOf(s.Plan); change != nil {
+	v := values{Question: s.Plan.Document.Question, Cluster: byKey(s.Plan.Document.Cluster), Partition: s.Partition.Address(), HasToday: s.Plan.Document.Baseline != nil}
+	if change := view.ChangeOf(s.Plan.Document); change != nil {
 		columns := func(row int, fields view.Pairs) map[string]string {
 			for _, key := range change.Keys(row) {
 				e := change.Entry(row, key)
@@ -46,13 +46,13 @@ func valuesOf(s *store.Store) values {
 			}
 			return byKey(fields)
 		}
-		v.Cluster = columns(view.ClusterRow, slices.DeleteFunc(slices.Clone(s.Plan.Cluster), func(p view.Pair) bool { return !view.IsGoal(p.Key) }))
-		for i, row := range view.TopicsOf(s.Plan) {
+		v.Cluster = columns(view.ClusterRow, slices.DeleteFunc(slices.Clone(s.Plan.Document.Cluster), func(p view.Pair) bool { return !view.IsGoal(p.Key) }))
+		for i, row := range view.TopicsOf(s.Plan.Document) {
 			v.Topics = append(v.Topics, columns(i, view.Pairs{}.With(view.NameKey, row.Name)))
 		}
 		return v
 	}
-	for _, row := range s.Plan.Topics {
+	for _, row := range s.Plan.Document.Topics {
 		v.Topics = append(v.Topics, byKey(row.Settings.With(view.NameKey, row.Name)))
 	}
 	return v
@@ -106,32 +106,32 @@ func (u *user) typeText() {
 	case 2:
 		field.Value = pickOne(u, garbage)
 	}
-	if field.Key == u.want.Question || u.Solved.Get(field.Key) != "" {
+	if field.Key == u.want.Question || u.Plan.Solved.Get(field.Key) != "" {
 		u.want.Question = view.Fit
 	}
 	u.want.set(field)
-	u.Enter(field.Key, field.Value)
+	u.Plan.Enter(field.Key, field.Value)
 }
 
 func (u *user) askQuestion() {
-	question := pickOne(u, store.Questions(u.Plan.Cluster))
+	question := pickOne(u, store.Questions(u.Plan.Document.Cluster))
 	u.want.Question = question
-	u.SolveFor(question)
+	u.Plan.SolveFor(question)
 }
 
-func (u *user) chooseTopic() { u.ChooseTopic(u.IntN(len(u.want.Topics))) }
+func (u *user) chooseTopic() { u.Plan.ChooseTopic(u.IntN(len(u.want.Topics))) }
 
 func (u *user) useSolution() {
-	u.want.set(u.Solved...)
-	u.UseSolution()
-	assert.True(u.t, u.UsesSolution())
+	u.want.set(u.Plan.Solved...)
+	u.Plan.UseSolution()
+	assert.True(u.t, u.Plan.UsesSolution())
 }
 
 // editInAnotherBrowserTab changes the same plan there. Both versions stay.
 func (u *user) editInAnotherBrowserTab() {
 	u.Keep()
 	newBrowserTab(u.t, u.local, u.Address()).keepWithBrokers("99")
-	u.StorageChanged()
+	u.Plan.StorageChanged()
 }
 
 // keptValues returns the values of each kept plan as text, by ID.
@@ -149,12 +149,12 @@ var asked = regexp.MustCompile(`"question": "[a-z.]*"|"solve": true, `)
 
 func (u *user) pasteRow() {
 	name := pickOne(u, []string{"refunds", "emails", "search"})
-	topics := u.PastedTopics(u.readForPlan("Topic\tMB/s\tPartitions\n"+name+"\t1\t4\n"), nil)
+	topics := u.Plan.PastedTopics(u.readForPlan("Topic\tMB/s\tPartitions\n"+name+"\t1\t4\n"), nil)
 	if u.IntN(3) == 0 {
 		u.want.Topics = nil
-		u.ReplaceTopics(topics, nil)
+		u.Plan.ReplaceTopics(topics, nil)
 	} else {
-		u.AddTopics(topics, nil)
+		u.Plan.AddTopics(topics, nil)
 	}
 	row := slices.IndexFunc(u.want.Topics, func(m map[string]string) bool { return m[view.NameKey] == name })
 	if row < 0 {
@@ -167,29 +167,29 @@ func (u *user) addOrRemoveRow() {
 	if n := len(u.want.Topics); n > 1 {
 		row := u.IntN(n)
 		u.want.Topics = slices.Delete(u.want.Topics, row, row+1)
-		u.RemoveTopic(row)
+		u.Plan.RemoveTopic(row)
 		return
 	}
-	u.AddTopic()
-	u.want.Topics = append(u.want.Topics, byKey(u.Plan.Topics[0].Settings.Only("partitions", "replication.factor").With(view.NameKey, u.Plan.Topics[1].Name)))
+	u.Plan.AddTopic()
+	u.want.Topics = append(u.want.Topics, byKey(u.Plan.Document.Topics[0].Settings.Only("partitions", "replication.factor").With(view.NameKey, u.Plan.Document.Topics[1].Name)))
 }
 
 func (u *user) useAnotherTab() {
 	switch u.IntN(3) {
 	case 0:
-		u.Open(pickOne(u, []string{u.PartitionAddress(), pickOne(u, store.Examples()).Link()}))
+		u.Open(pickOne(u, []string{u.Partition.Address(), pickOne(u, store.Examples()).Link()}))
 		u.Set("retention.ms", pickOne(u, []string{"2d", "9d", "soon"}))
 		u.want.Partition = u.Link()
 	case 1:
-		u.Open(u.RunningAddress())
+		u.Open(u.Running.Address())
 	default:
-		u.OpenLog(u.IntN(len(u.want.Topics)))
+		u.Handover.OpenLog(u.IntN(len(u.want.Topics)))
 		u.Set("retention.ms", "5h")
 	}
 	if u.IntN(2) == 0 {
 		u.reload()
 	}
-	u.Open(u.PlanAddress())
+	u.Open(u.Plan.Address())
 }
 
 func (u *user) openExample() {
@@ -217,7 +217,7 @@ func (u *user) undoAnAction() {
 
 func (u *user) saveAndOpen() {
 	file := u.save()
-	u.OpenPlan(store.NewPlan())
+	u.Plan.Open(store.NewPlan())
 	u.openFile(file)
 }
 
@@ -227,8 +227,8 @@ func (u *user) readAnswer() (compared bool) {
 	if plan.Problems != nil || plan.Incomplete {
 		return false
 	}
-	u.Solved = plan.Solved
-	file := view.File{Name: "plan.json", Data: view.EncodeDocument(*u.Plan)}
+	u.Plan.Solved = plan.Solved
+	file := view.File{Name: "plan.json", Data: view.EncodeDocument(*u.Plan.Document)}
 	saved := answer.Load(answer.Input{Files: []view.File{file}})
 	cli, err := answer.Ask(u.t.Context(), saved, saved.Question())
 	require.NoError(u.t, err, "%s", file.Data)
@@ -252,8 +252,8 @@ func TestAnActionChangesOnlyWhatItNames(t *testing.T) {
 			action := u.IntN(len(actions))
 			u.want = valuesOf(u.Store)
 			kept := u.keptValues()
-			if action >= len(looks) || u.HasSampleTopics() {
-				delete(kept, u.PlanID)
+			if action >= len(looks) || u.Plan.HasSampleTopics() {
+				delete(kept, u.Plan.ID)
 			}
 			actions[action]()
 			require.Subset(t, slices.Collect(maps.Values(u.keptValues())), slices.Collect(maps.Values(kept)), "seed %d, step %d", seed, step)
@@ -274,7 +274,7 @@ func TestNewPlanHasNoHiddenValues(t *testing.T) {
 	p.typeInto("retention.ms", "5d")
 	p.typeInto("brokers", "6")
 	assert.Contains(t, p.headline(), "21.7 TB")
-	p.AddTopics(p.PastedTopics(p.readForPlan("refunds\t10kB/s\t1d\t6\t3"), nil), nil)
+	p.Plan.AddTopics(p.Plan.PastedTopics(p.readForPlan("refunds\t10kB/s\t1d\t6\t3"), nil), nil)
 	assert.Len(t, p.plan().Topics, 2)
 	assert.Contains(t, p.headline(), "21.7 TB")
 }
@@ -288,14 +288,14 @@ func TestEveryOrderOfQuestionsGivesTheSameAnswers(t *testing.T) {
 	testsize.Slow(t)
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "")
-	b.OpenPlan(threeTopics())
+	b.Plan.Open(threeTopics())
 	answers := map[string]string{}
 	for _, first := range store.Questions(nil) {
 		for _, second := range store.Questions(nil) {
 			for _, question := range []string{first, second} {
-				b.SolveFor(question)
+				b.Plan.SolveFor(question)
 				shown := b.plan()
-				b.Solved = shown.Solved
+				b.Plan.Solved = shown.Solved
 				if answers[question] == "" {
 					answers[question] = plain(shown.Headline)
 				}
@@ -304,68 +304,68 @@ func TestEveryOrderOfQuestionsGivesTheSameAnswers(t *testing.T) {
 		}
 		b.reload()
 	}
-	assert.True(t, b.Plan.Equal(threeTopics()))
+	assert.True(t, b.Plan.Document.Equal(threeTopics()))
 	assert.Contains(t, answers[view.Fit], "52 %")
 
-	b.SolveFor("brokers")
-	b.Solved = b.plan().Solved
-	assert.False(t, b.UsesSolution())
-	b.UseSolution()
+	b.Plan.SolveFor("brokers")
+	b.Plan.Solved = b.plan().Solved
+	assert.False(t, b.Plan.UsesSolution())
+	b.Plan.UseSolution()
 	assert.Equal(t, "4", b.Text("brokers"), "24.5 TB ÷ 6.4 TB")
-	assert.Equal(t, "brokers", b.Plan.Question)
+	assert.Equal(t, "brokers", b.Plan.Document.Question)
 }
 
 func TestChosenTopicFollowsItsRow(t *testing.T) {
 	t.Parallel()
 	p := open(t, "")
-	p.OpenPlan(threeTopics())
-	p.SolveFor("retention")
-	assert.Equal(t, "c", p.Plan.ChosenTopic(), "the largest")
-	p.ChooseTopic(1)
-	p.Enter(view.RowField(1, view.NameKey), "clicks")
+	p.Plan.Open(threeTopics())
+	p.Plan.SolveFor("retention")
+	assert.Equal(t, "c", p.Plan.Document.ChosenTopic(), "the largest")
+	p.Plan.ChooseTopic(1)
+	p.Plan.Enter(view.RowField(1, view.NameKey), "clicks")
 	p.openFile(p.save())
-	assert.Equal(t, "clicks", open(t, p.Link()).Plan.ChosenTopic())
-	p.RemoveTopic(1)
-	assert.Equal(t, "c", p.Plan.ChosenTopic())
+	assert.Equal(t, "clicks", open(t, p.Link()).Plan.Document.ChosenTopic())
+	p.Plan.RemoveTopic(1)
+	assert.Equal(t, "c", p.Plan.Document.ChosenTopic())
 
-	p.ChooseTopic(-1)
+	p.Plan.ChooseTopic(-1)
 	p = open(t, p.Link())
-	p.Enter("brokers", "9")
-	assert.Empty(t, p.Plan.ChosenTopic(), "a link without the choice keeps its meaning")
+	p.Plan.Enter("brokers", "9")
+	assert.Empty(t, p.Plan.Document.ChosenTopic(), "a link without the choice keeps its meaning")
 
-	p.OpenPlan(planFrom(t, unevenDirs()))
-	p.AddTopic()
-	p.SolveFor("retention")
-	assert.Equal(t, 2, p.Plan.ChosenRow(), "the new topic")
+	p.Plan.Open(planFrom(t, unevenDirs()))
+	p.Plan.AddTopic()
+	p.Plan.SolveFor("retention")
+	assert.Equal(t, 2, p.Plan.Document.ChosenRow(), "the new topic")
 }
 
 func TestMessageRateStaysAsTyped(t *testing.T) {
 	t.Parallel()
 	for _, typed := range []string{"400 million a day", "20000/s", "20000", "many"} {
 		p := open(t, "view=sizing")
-		p.Enter(view.RowField(0, store.Messages), typed)
+		p.Plan.Enter(view.RowField(0, store.Messages), typed)
 		p.openFile(p.save())
-		assert.Equal(t, typed, store.FieldText(open(t, p.Link()).Plan.Topics[0], store.Messages))
+		assert.Equal(t, typed, store.FieldText(open(t, p.Link()).Plan.Document.Topics[0], store.Messages))
 	}
 }
 
 func TestOnlyUntouchedTopicsAreASample(t *testing.T) {
 	t.Parallel()
-	assert.True(t, open(t, store.PlanExamples[3].Link()).HasSampleTopics())
+	assert.True(t, open(t, store.PlanExamples[3].Link()).Plan.HasSampleTopics())
 	p := open(t, "view=sizing")
-	p.SolveFor("brokers")
-	p.Enter("disk", "4TB")
-	assert.True(t, p.HasSampleTopics())
+	p.Plan.SolveFor("brokers")
+	p.Plan.Enter("disk", "4TB")
+	assert.True(t, p.Plan.HasSampleTopics())
 	p.typeInto("retention.ms", "5d")
-	assert.False(t, p.HasSampleTopics())
+	assert.False(t, p.Plan.HasSampleTopics())
 }
 
 func TestValueForAllPastedTopicsSparesThoseOfThePlan(t *testing.T) {
 	t.Parallel()
 	p := open(t, "view=sizing&spread=auto&topic.name=a&topic.produce=1MB/s&replication.factor=2")
-	p.AddTopics(p.PastedTopics(p.readForPlan("Topic,MB/s\na,5\nb,6\n"), link.Decode("replication.factor=3")), nil)
-	assert.ElementsMatch(t, link.Decode("topic.produce=5MB/s&replication.factor=2"), p.Plan.Topics[0].Settings)
-	assert.ElementsMatch(t, link.Decode("topic.produce=6MB/s&replication.factor=3"), p.Plan.Topics[1].Settings)
+	p.Plan.AddTopics(p.Plan.PastedTopics(p.readForPlan("Topic,MB/s\na,5\nb,6\n"), link.Decode("replication.factor=3")), nil)
+	assert.ElementsMatch(t, link.Decode("topic.produce=5MB/s&replication.factor=2"), p.Plan.Document.Topics[0].Settings)
+	assert.ElementsMatch(t, link.Decode("topic.produce=6MB/s&replication.factor=3"), p.Plan.Document.Topics[1].Settings)
 }
 
 func TestUnknownKeyInALinkDoesNotPreventTheAnswer(t *testing.T) {

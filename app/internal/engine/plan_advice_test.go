@@ -21,7 +21,7 @@ func TestFewerBalancedBrokersStandBesideTheHeadline(t *testing.T) {
 	assert.True(t, p.plan().Uneven)
 	assert.Equal(t, view.Placement{Label: "Balanced", Figure: p.plan().Cases[0].Figure + " full", Balanced: true}, p.plan().Placements[0])
 	assert.Equal(t, "36 brokers", p.plan().SolvedText)
-	p.Enter("placement", "balanced")
+	p.Plan.Enter("placement", "balanced")
 	assert.Regexp(t, `needs 36.brokers`, p.headline())
 }
 
@@ -32,14 +32,14 @@ func TestUnlimitedRetentionAsksForTheTimeToPlan(t *testing.T) {
 	require.Len(t, problems, 1)
 	assert.Equal(t, "horizon", problems[0].Field)
 
-	p.Enter("disk", "10TB")
+	p.Plan.Enter("disk", "10TB")
 	plan := p.plan()
 	assert.Contains(t, p.headline(), "grows without limit")
 	assert.Equal(t, "horizon", plan.Gaps[0].Actions[0].Key)
 
-	p.SetFields("", link.Decode(plan.Fixes[0].Value)...)
+	p.Plan.SetFields("", link.Decode(plan.Fixes[0].Value)...)
 	assert.Regexp(t, `full after 456.days.*grows without limit`, p.headline(), "the fix sets no horizon, so the date stays")
-	p.Enter("horizon", "1y")
+	p.Plan.Enter("horizon", "1y")
 	assert.Regexp(t, `fits for 1.year.*grows without limit`, p.headline())
 }
 
@@ -64,11 +64,11 @@ func TestThePlanFollowsTheFigureThatLeads(t *testing.T) {
 	assert.Contains(t, get(p, view.PlanExportPanel, asJSON).Text, `"placement":"kafka"`)
 	for _, format := range []string{view.ExportCommand, view.ExportStrimzi} {
 		exported := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = format })
-		assert.Equal(t, len(p.Plan.Topics), strings.Count(exported.Text, "--create")+strings.Count(exported.Text, "kind: KafkaTopic"))
+		assert.Equal(t, len(p.Plan.Document.Topics), strings.Count(exported.Text, "--create")+strings.Count(exported.Text, "kind: KafkaTopic"))
 		assert.Contains(t, exported.Warnings[0], plan.Unbalanced.Cases[0].Figure)
 	}
 
-	p.Enter(view.PlacementKey, view.KafkaPlaces)
+	p.Plan.Enter(view.PlacementKey, view.KafkaPlaces)
 	chosen := p.plan()
 	assert.False(t, chosen.LeadsBalanced)
 	assert.Regexp(t, "^The cluster needs about "+chosen.Solved.Get("brokers")+" brokers, or 16 with balanced", p.headline())
@@ -87,8 +87,8 @@ func TestTheSizeLimitIsAnsweredOnEveryKindOfPlatform(t *testing.T) {
 	for _, service := range []string{"", "amazon-msk", "confluent-cloud", "ibm-event-streams"} {
 		p := open(t, "#v=1&view=sizing&topic.produce=900MB/d&partitions=6&replication.factor=3&brokers=3&retention.ms=4d")
 		p.RunOn(service, "")
-		assert.Contains(t, store.Questions(p.Plan.Cluster), "retention.bytes", service)
-		p.SolveFor("retention.bytes")
+		assert.Contains(t, store.Questions(p.Plan.Document.Cluster), "retention.bytes", service)
+		p.Plan.SolveFor("retention.bytes")
 		assert.Regexp(t, "retention.bytes=(601MB|57[34]MiB) per partition keeps 4 days", p.headline(), service)
 		assert.NotEmpty(t, p.plan().Solved, service)
 	}

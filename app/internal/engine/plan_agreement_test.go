@@ -91,9 +91,9 @@ func drawPlan(r *rand.Rand) (d drawnPlan) {
 // enter types the plan over the first example, in a random order.
 func (d drawnPlan) enter(t *testing.T, r *rand.Rand) *page {
 	p := open(t, "view=sizing")
-	p.SolveFor(d.asks)
+	p.Plan.SolveFor(d.asks)
 	for range d.cli.Topics[1:] {
-		p.AddTopic()
+		p.Plan.AddTopic()
 	}
 	for _, i := range r.Perm(len(d.fields)) {
 		p.typeInto(d.fields[i].Key, d.fields[i].Value)
@@ -139,7 +139,7 @@ func TestPlanAgreesWithItselfAndTheCLI(t *testing.T) {
 				if plan.Status != "fails" { // a lost only replica takes the headline
 					figure := quantities.FindString(plain(plan.Headline))
 					perBroker := bytesOf(t, figure)
-					assert.InEpsilon(t, perBroker, disk*float64(p.Plan.DisksPerBroker()), 0.01, "both are rounded up")
+					assert.InEpsilon(t, perBroker, disk*float64(p.Plan.Document.DisksPerBroker()), 0.01, "both are rounded up")
 				}
 			}
 		})

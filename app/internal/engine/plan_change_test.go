@@ -30,7 +30,7 @@ func (u *user) typeIntoColumn() {
 		field.Key = view.TodayField(field.Key)
 	}
 	u.want.set(field)
-	u.Enter(field.Key, field.Value)
+	u.Plan.Enter(field.Key, field.Value)
 }
 
 // rename types a name, which on its way is that of each other topic.
@@ -38,29 +38,29 @@ func (u *user) rename() {
 	row := u.IntN(len(u.want.Topics))
 	name := view.Pair{Key: view.RowField(row, view.NameKey), Value: fmt.Sprint("t", u.Uint32())}
 	for _, other := range u.want.Topics {
-		u.Enter(name.Key, other[view.NameKey])
+		u.Plan.Enter(name.Key, other[view.NameKey])
 	}
-	u.Enter(name.Key, name.Value)
+	u.Plan.Enter(name.Key, name.Value)
 	u.want.set(name)
 }
 
 // editAsNewCluster corrects today's cluster under the other side of the switch.
 func (u *user) editAsNewCluster() {
-	u.PlanNewCluster()
+	u.Plan.SwitchToNewCluster()
 	field, text := view.RowField(u.IntN(len(u.want.Topics)), "retention.ms"), pickOne(u, []string{"3d", "5d"})
-	u.Enter(field, text)
+	u.Plan.Enter(field, text)
 	u.want.set(view.Pair{Key: view.TodayField(field), Value: text})
 	if u.IntN(2) == 0 {
 		u.reload()
 	}
-	u.PlanChange()
+	u.Plan.SwitchToChange()
 }
 
 func (u *user) removeAndRestore() {
 	row := u.IntN(len(u.want.Topics))
-	u.RemoveTopic(row)
+	u.Plan.RemoveTopic(row)
 	u.saveAndOpen()
-	u.RestoreTopic(u.Plan.Baseline.Topics, row)
+	u.Plan.RestoreTopic(u.Plan.Document.Baseline.Topics, row)
 	maps.DeleteFunc(u.want.Topics[row], func(key, _ string) bool { return key != view.NameKey && !view.IsTodayField(key) })
 }
 
@@ -68,7 +68,7 @@ func TestAnActionOnAChangeKeepsBothColumns(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(testsize.Pick(3, 40)) {
 		u := &user{browserTab: newBrowserTab(t, newStorage(), store.ChangeExample.Link()), Rand: rand.New(rand.NewPCG(seed, 0))}
-		u.AddTopics(u.PastedTopics(u.readForPlan("Topic,MB/s,Partitions\na,1,6\nb,2,6\n"), nil), nil)
+		u.Plan.AddTopics(u.Plan.PastedTopics(u.readForPlan("Topic,MB/s,Partitions\na,1,6\nb,2,6\n"), nil), nil)
 		actions := append(slices.Repeat([]func(){u.typeIntoColumn}, 12), u.reload, u.saveAndOpen, u.rename, u.editAsNewCluster, u.removeAndRestore)
 		for step := range 80 {
 			action := u.IntN(len(actions))
@@ -87,7 +87,7 @@ func TestAnActionOnAChangeKeepsBothColumns(t *testing.T) {
 func (u *user) assertColumnsApply() {
 	const key = "retention.ms"
 	all := u.want.Cluster
-	for i, row := range u.Plan.Resolved().Topics {
+	for i, row := range u.Plan.Document.Resolved().Topics {
 		own := u.want.Topics[i]
 		assert.Equal(u.t, cmp.Or(own[key], all[key], own[view.TodayField(key)], all[view.TodayField(key)]), row.Settings.Get(key))
 	}
@@ -120,7 +120,7 @@ func TestSavedAndKeptChangesOpenWithBothSides(t *testing.T) {
 	saved.openFile(releasedChange)
 	local.Set("partsize.plan.abc", `{"id":"abc","time":"2026-12-31T12:00:00Z","topics":1,"title":"orders"}`+"\n"+releasedChange)
 	for _, b := range []*browserTab{saved, newBrowserTab(t, local, store.KeptAddress("abc"))} {
-		change := view.ChangeOf(b.Plan)
+		change := view.ChangeOf(b.Plan.Document)
 		assert.Equal(t, []int{1}, change.Removed())
 		assert.Equal(t, view.Entry{Today: "1h", Removed: true}, change.Entry(0, "segment.ms"))
 		assert.Equal(t, view.Entry{Today: "6", Try: "8"}, change.Entry(view.ClusterRow, "brokers"))

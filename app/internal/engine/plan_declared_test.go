@@ -38,8 +38,8 @@ func openDeclared(t *testing.T, text string) *browserTab {
 	b := newBrowserTab(t, newStorage(), "view=sizing")
 	b.engine.ReadAll = readAllAsJSON
 	b.openCluster(view.File{Data: []byte(text)})
-	for row := range b.Plan.Topics {
-		b.Enter(view.TodayField(view.RowField(row, "topic.produce")), "300kB/s")
+	for row := range b.Plan.Document.Topics {
+		b.Plan.Enter(view.TodayField(view.RowField(row, "topic.produce")), "300kB/s")
 	}
 	return b
 }
@@ -56,10 +56,10 @@ func TestADeclaredTopicThatRunsGetsOnlyItsChangedLines(t *testing.T) {
 	const configs = "Dynamic configs for topic a are:\n  retention.ms=259200000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=259200000}\n"
 	p := open(t, "#v=1&view=running")
 	p.engine.ReadAll = readAllAsJSON
-	p.OpenRunning(slices.Concat(listedDirs("sizes.txt", "a-0 a-1", "a-2"), textFile("topics.txt", describedA), textFile("configs.txt", configs), textFile("a.yaml", declared)))
+	p.Running.Open(slices.Concat(listedDirs("sizes.txt", "a-0 a-1", "a-2"), textFile("topics.txt", describedA), textFile("configs.txt", configs), textFile("a.yaml", declared)))
 	p.planRunning()
-	p.Enter("disk", "4TB")
-	p.Enter(view.RowField(0, "retention.ms"), "4d")
+	p.Plan.Enter("disk", "4TB")
+	p.Plan.Enter(view.RowField(0, "retention.ms"), "4d")
 	text := p.exportedPlan(view.ExportStrimzi)
 	assert.Contains(t, text, `retention.ms: "345600000"`)
 	assert.NotContains(t, text, "kind:")
@@ -71,7 +71,7 @@ func TestDeclaredTopicsGetOnlyTheirChangedLines(t *testing.T) {
 	assert.Empty(t, b.plan().Notices)
 	assert.Empty(t, b.exportedPlan(view.ExportCommand)+b.exportedPlan(view.ExportStrimzi))
 
-	b.Enter(view.RowField(0, "retention.ms"), "10d")
+	b.Plan.Enter(view.RowField(0, "retention.ms"), "10d")
 	headline := b.headline()
 	check := func(when string) {
 		assert.Equal(t, headline, b.headline(), when)
@@ -86,7 +86,7 @@ func TestDeclaredTopicsGetOnlyTheirChangedLines(t *testing.T) {
 		assert.Empty(t, b.exportedPlan(view.ExportTerraform), "%s: Strimzi applies the topic", when)
 	}
 	check("pasted")
-	assert.False(t, b.IsUnsaved())
+	assert.False(t, b.Plan.IsUnsaved())
 
 	b.engine.ReadAll = nil // extracts need no second program
 	b.reload()
@@ -99,19 +99,19 @@ func TestDeclaredTopicsGetOnlyTheirChangedLines(t *testing.T) {
 func TestKeptPlanStaysUnknown(t *testing.T) {
 	t.Parallel()
 	b := openDeclared(t, strings.Replace(declaredCluster, "{name: prod}", "{name: prod, annotations: {strimzi.io/node-pools: enabled}}", 1)+"---\n"+declaredTopics)
-	b.Enter(view.TodayField("brokers"), "4")
+	b.Plan.Enter(view.TodayField("brokers"), "4")
 	b.reload()
-	assert.Equal(t, "4", b.Plan.Cluster.Get("brokers"))
+	assert.Equal(t, "4", b.Plan.Document.Cluster.Get("brokers"))
 	assert.Equal(t, "unknown", b.plan().Status)
 }
 
 func TestFurtherManifestJoinsThePlan(t *testing.T) {
 	t.Parallel()
 	b := openDeclared(t, declaredTopics)
-	assert.Empty(t, b.Plan.Today.Get("brokers"), "nothing shows them")
-	b.AddToPlan([]view.File{{Data: []byte(declaredCluster)}}, func(problems []string) { assert.Empty(t, problems) })
+	assert.Empty(t, b.Plan.Document.Today.Get("brokers"), "nothing shows them")
+	b.Handover.AddToPlan([]view.File{{Data: []byte(declaredCluster)}}, func(problems []string) { assert.Empty(t, problems) })
 	b.reload()
-	assert.Equal(t, "2TiB", b.Plan.Today.Get("disk"))
+	assert.Equal(t, "2TiB", b.Plan.Document.Today.Get("disk"))
 	assert.Equal(t, "ok", b.plan().Status)
 }
 
@@ -119,16 +119,16 @@ func TestMeasuredClusterIsNeverKept(t *testing.T) {
 	t.Parallel()
 	b := openDeclared(t, declaredTopics)
 	b.openCluster(view.ExampleSnapshot())
-	b.Enter("brokers", "9")
+	b.Plan.Enter("brokers", "9")
 	b.Keep()
-	assert.True(t, b.IsUnsaved())
+	assert.True(t, b.Plan.IsUnsaved())
 	assert.NotContains(t, fmt.Sprint(b.local.texts, b.session.texts), "partsize-snapshot")
 }
 
 func TestTypedTopicGetsItsChangedLines(t *testing.T) {
 	t.Parallel()
 	p := open(t, store.ChangeLink(link.Decode("brokers=3&disk=2TB")))
-	p.AddTopics([]view.Row{{Name: "orders", Settings: link.Decode("topic.produce=300kB/s&retention.ms=7d&partitions=6&replication.factor=3")}}, nil)
-	p.Enter(view.RowField(0, "retention.ms"), "10d")
+	p.Plan.AddTopics([]view.Row{{Name: "orders", Settings: link.Decode("topic.produce=300kB/s&retention.ms=7d&partitions=6&replication.factor=3")}}, nil)
+	p.Plan.Enter(view.RowField(0, "retention.ms"), "10d")
 	assert.Contains(t, open(t, p.Link()).exportedPlan(view.ExportStrimzi), "\nspec:\n  config:\n    retention.ms: \"864000000\"\n")
 }

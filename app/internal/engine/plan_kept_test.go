@@ -58,7 +58,7 @@ func (b *browserTab) reload() {
 }
 
 func (p *page) save() (file string) {
-	p.SavePlan(func(text string) { file = text })
+	p.Plan.Save(func(text string) { file = text })
 	require.NotEmpty(p.t, file, p.LinkProblems)
 	return file
 }
@@ -66,17 +66,17 @@ func (p *page) save() (file string) {
 func (p *page) openFile(file string) {
 	plan, err := view.DecodeDocument("plan.json", []byte(file))
 	require.NoError(p.t, err, file)
-	p.OpenPlan(plan)
+	p.Plan.Open(plan)
 }
 
 func (b *browserTab) keepWithBrokers(count string) {
-	b.Enter("brokers", count)
+	b.Plan.Enter("brokers", count)
 	b.Keep()
 }
 
 // keptBrokers returns the broker count of each kept plan, as another tab finds them.
 func keptBrokers(t *testing.T, local *storage) (counts []string) {
-	for _, kept := range newBrowserTab(t, local, "").Kept {
+	for _, kept := range newBrowserTab(t, local, "").Plan.Kept {
 		counts = append(counts, newBrowserTab(t, local, store.KeptAddress(kept.ID)).Text("brokers"))
 	}
 	return counts
@@ -90,12 +90,12 @@ func TestEveryChangedPlanIsKept(t *testing.T) {
 	for count := 11; count <= 16; count++ {
 		b.keepWithBrokers("1")
 		b.reload()
-		b.Enter("brokers", strconv.Itoa(count))
+		b.Plan.Enter("brokers", strconv.Itoa(count))
 		for _, e := range store.PlanExamples { // asking about them adds no entry
 			b.Open(e.Link())
-			b.SolveFor("retention")
+			b.Plan.SolveFor("retention")
 		}
-		b.OpenPlan(store.NewPlan())
+		b.Plan.Open(store.NewPlan())
 	}
 	assert.Equal(t, []string{"16", "15", "14", "13", "12", "11"}, keptBrokers(t, b.local))
 	assert.Equal(t, "v=1&produce=1MB/s", b.local.Get("partsize.recent"))
@@ -107,14 +107,14 @@ func TestNoTabOverwritesThePlanOfAnother(t *testing.T) {
 	first := newBrowserTab(t, local, "view=sizing")
 	first.keepWithBrokers("4")
 	newBrowserTab(t, local, first.Link()).keepWithBrokers("5")
-	first.StorageChanged()
+	first.Plan.StorageChanged()
 	assert.ElementsMatch(t, []string{"4", "5"}, keptBrokers(t, local))
 
-	newBrowserTab(t, local, first.PlanAddress()).keepWithBrokers("6")
-	first.StorageChanged()
+	newBrowserTab(t, local, first.Plan.Address()).keepWithBrokers("6")
+	first.Plan.StorageChanged()
 	assert.ElementsMatch(t, []string{"4", "5", "6"}, keptBrokers(t, local), "the plan was still open")
 
-	newBrowserTab(t, local, first.PlanAddress()).keepWithBrokers("7")
+	newBrowserTab(t, local, first.Plan.Address()).keepWithBrokers("7")
 	first.keepWithBrokers("8")
 	assert.ElementsMatch(t, []string{"5", "6", "7", "8"}, keptBrokers(t, local), "the first tab has missed the event")
 }
@@ -129,7 +129,7 @@ func TestFullStorageOffersToSave(t *testing.T) {
 	assert.Equal(t, view.ActSavePlan, b.Notices()[0].Actions[0].Act)
 	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
 	b.reload()
-	assert.True(t, b.IsUnsaved(), "a reload does not keep it")
+	assert.True(t, b.Plan.IsUnsaved(), "a reload does not keep it")
 	b.local.full = false
 	b.Keep()
 	assert.Empty(t, b.Notices())
@@ -144,31 +144,31 @@ func TestPlanBeyondTheSizeOfALinkIsKept(t *testing.T) {
 		rows = append(rows, view.Row{Name: prefix + strconv.Itoa(i), Settings: link.Decode("topic.produce=500kB/s&retention.ms=3d")})
 	}
 	b := newBrowserTab(t, newStorage(), "view=sizing")
-	b.ReplaceTopics(rows, nil)
+	b.Plan.ReplaceTopics(rows, nil)
 	require.Greater(t, len(b.Link()), link.MaxSize)
-	plan, address := *b.Plan, b.Address()
-	b.OpenLog(999)
+	plan, address := *b.Plan.Document, b.Address()
+	b.Handover.OpenLog(999)
 	b.reload()
 	assert.Equal(t, prefix+"999", b.Text(view.NameKey))
 	b.Open(address)
-	assert.True(t, plan.Equal(*b.Plan))
-	assert.True(t, plan.Equal(*newBrowserTab(t, b.local, address).Plan))
+	assert.True(t, plan.Equal(*b.Plan.Document))
+	assert.True(t, plan.Equal(*newBrowserTab(t, b.local, address).Plan.Document))
 	assert.NotEmpty(t, newBrowserTab(t, newStorage(), address).LinkProblems, "another browser")
 }
 
 func TestScannedPlanStaysOutOfAddressAndStorage(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "v=1")
-	b.OpenPlan(view.Document{Question: view.Fit, Files: []view.File{view.ExampleSnapshot()}, Topics: []view.Row{{Name: "orders", Today: link.Decode("partitions=6")}}})
+	b.Plan.Open(view.Document{Question: view.Fit, Files: []view.File{view.ExampleSnapshot()}, Topics: []view.Row{{Name: "orders", Today: link.Decode("partitions=6")}}})
 	b.keepWithBrokers("4")
 	address := b.Address()
 	written := address + b.Link()
-	b.OpenLog(0)
+	b.Handover.OpenLog(0)
 	b.Keep()
 	assert.NotContains(t, fmt.Sprint(written, b.Address(), b.local.texts, b.session.texts), "orders")
 
 	b.Open(store.PlanExamples[0].Link())
-	b.Discard()
+	b.Plan.Discard()
 	b.Open(address)
 	assert.Equal(t, "4", b.Text("brokers"), "Back returns to it")
 	b.reload()
@@ -178,24 +178,24 @@ func TestScannedPlanStaysOutOfAddressAndStorage(t *testing.T) {
 func TestPinOutlastsAReload(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "view=sizing")
-	shown := panelOf(t, view.PlanPanel, *b.Plan)
-	b.PinAnswer(&shown)
-	b.Enter("brokers", "6")
+	shown := panelOf(t, view.PlanPanel, *b.Plan.Document)
+	b.Plan.PinAnswer(&shown)
+	b.Plan.Enter("brokers", "6")
 	b.reload()
-	require.NotNil(t, b.Pin)
-	assert.Equal(t, shown.Headline.String(), b.Pin.Headline)
-	assert.Equal(t, shown.Cases[0].Figure, b.Pin.Figures["none"])
-	assert.Equal(t, "3", b.Pin.Plan.Cluster.Get("brokers"))
+	require.NotNil(t, b.Plan.Pin)
+	assert.Equal(t, shown.Headline.String(), b.Plan.Pin.Headline)
+	assert.Equal(t, shown.Cases[0].Figure, b.Plan.Pin.Figures["none"])
+	assert.Equal(t, "3", b.Plan.Pin.Plan.Cluster.Get("brokers"))
 
-	b.Unpin()
+	b.Plan.Unpin()
 	b.reload()
-	assert.Nil(t, b.Pin)
+	assert.Nil(t, b.Plan.Pin)
 
 	running := store.NewPlan()
 	running.Files = []view.File{{Name: "snapshot.json"}}
-	b.OpenPlan(running)
-	b.PinAnswer(&shown)
-	assert.NotNil(t, b.Pin)
+	b.Plan.Open(running)
+	b.Plan.PinAnswer(&shown)
+	assert.NotNil(t, b.Plan.Pin)
 	assert.NotContains(t, b.session.Keys(), "partsize.pin")
 }
 
@@ -203,50 +203,50 @@ func TestOnlyAPlanThatNothingKeepsIsUnsaved(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "view=sizing")
 	b.keepWithBrokers("4")
-	assert.False(t, b.IsUnsaved())
+	assert.False(t, b.Plan.IsUnsaved())
 	b.local.full = true
 	b.keepWithBrokers("5")
-	assert.True(t, b.IsUnsaved())
+	assert.True(t, b.Plan.IsUnsaved())
 
 	running := store.NewPlan()
 	running.Files = []view.File{view.ExampleSnapshot()}
-	b.OpenPlan(running)
-	b.Discard()
-	assert.False(t, b.IsUnsaved())
+	b.Plan.Open(running)
+	b.Plan.Discard()
+	assert.False(t, b.Plan.IsUnsaved())
 	b.keepWithBrokers("6")
-	b.OpenPlan(store.NewPlan())
-	b.Discard()
+	b.Plan.Open(store.NewPlan())
+	b.Plan.Discard()
 	b.Undo()
-	b.Open(b.PartitionAddress())
-	assert.True(t, b.IsUnsaved())
+	b.Open(b.Partition.Address())
+	assert.True(t, b.Plan.IsUnsaved())
 	b.save()
-	assert.False(t, b.IsUnsaved())
+	assert.False(t, b.Plan.IsUnsaved())
 }
 
 func TestAListingKeepsTheEnteredConfig(t *testing.T) {
 	t.Parallel()
 	paste := func(p *page) {
-		p.OpenListing([]view.File{{Data: []byte(oneListing)}})
+		p.Handover.OpenListing([]view.File{{Data: []byte(oneListing)}})
 		p.openTopic("orders")
 	}
 	p := open(t, store.StartOf(link.PartitionView))
 	paste(p)
 	assert.Empty(t, p.Text("retention.ms"), "the example's is not the user's")
 
-	p.Open(p.PartitionAddress())
+	p.Open(p.Partition.Address())
 	p.Set("retention.ms", "4d")
-	p.SetTry("segment.ms", "1h")
+	p.Partition.SetTry("segment.ms", "1h")
 	for range 2 {
 		paste(p)
-		assert.Equal(t, []string{"4d", "1h", ""}, []string{p.Text("retention.ms"), p.Tried().Get("segment.ms"), p.Text("produce")})
+		assert.Equal(t, []string{"4d", "1h", ""}, []string{p.Text("retention.ms"), p.Partition.Tried().Get("segment.ms"), p.Text("produce")})
 		_, parts := p.scannedLog()
 		assert.Contains(t, parts[view.PartWhy], "12 h")
 	}
-	p.SetTry("retention.ms", "5d")
+	p.Partition.SetTry("retention.ms", "5d")
 	log, _ := p.scannedLog()
 	assert.Regexp(t, "According to your input, this raises retention.ms", log.Try.Command.Warnings)
 	assert.NotRegexp(t, "permanently", log.Try.Command.Warnings)
-	p.SetTry("retention.ms", "3d")
+	p.Partition.SetTry("retention.ms", "3d")
 	log, _ = p.scannedLog()
 	assert.Regexp(t, "permanently", log.Try.Command.Warnings)
 }
@@ -255,12 +255,12 @@ func TestKeptPlansHaveDifferentTitles(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "view=sizing")
 	for _, field := range []view.Pair{{Key: view.RowField(0, "retention.ms"), Value: "3d"}, {Key: view.RowField(0, "retention.ms"), Value: "5d"}, {Key: "racks", Value: "3"}} {
-		b.OpenPlan(store.NewPlan())
-		b.Enter(field.Key, field.Value)
+		b.Plan.Open(store.NewPlan())
+		b.Plan.Enter(field.Key, field.Value)
 		b.Keep()
-		assert.Len(t, slices.Compact(slices.Sorted(maps.Values(b.KeptTitles()))), len(b.Kept))
+		assert.Len(t, slices.Compact(slices.Sorted(maps.Values(b.Plan.KeptTitles()))), len(b.Plan.Kept))
 	}
-	assert.Contains(t, b.KeptTitles()[b.Kept[1].ID], "retention.ms=5d")
+	assert.Contains(t, b.Plan.KeptTitles()[b.Plan.Kept[1].ID], "retention.ms=5d")
 }
 
 func TestOpeningAKeptPlanAddsNoEntry(t *testing.T) {
@@ -270,16 +270,16 @@ func TestOpeningAKeptPlanAddsNoEntry(t *testing.T) {
 	file, shared := b.save(), b.Link()
 	for _, question := range store.Questions(nil) {
 		b.openFile(file)
-		b.SolveFor(question)
+		b.Plan.SolveFor(question)
 		b.reload()
 		other := newBrowserTab(t, b.local, shared)
-		other.SolveFor("throughput")
+		other.Plan.SolveFor("throughput")
 		other.Keep()
-		b.StorageChanged()
+		b.Plan.StorageChanged()
 	}
 	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
 
-	b.OpenPlan(store.NewPlan())
+	b.Plan.Open(store.NewPlan())
 	b.keepWithBrokers("4")
 	b.reload()
 	b.keepWithBrokers("40")
@@ -290,38 +290,38 @@ func TestKeptPlanIsDeletedAndRestored(t *testing.T) {
 	t.Parallel()
 	b := newBrowserTab(t, newStorage(), "view=sizing")
 	b.keepWithBrokers("4")
-	b.DeleteKept(b.PlanID)
-	b.SolveFor(view.Fit)
+	b.Plan.DeleteKept(b.Plan.ID)
+	b.Plan.SolveFor(view.Fit)
 	b.Keep()
 	assert.Empty(t, keptBrokers(t, b.local))
-	b.RestoreKept()
+	b.Plan.RestoreKept()
 	assert.Equal(t, []string{"4"}, keptBrokers(t, b.local))
-	assert.Zero(t, b.Deleted())
+	assert.Zero(t, b.Plan.Deleted())
 }
 
 func TestUnsavedEditsAreDiscardedOnlyOnRequest(t *testing.T) {
 	t.Parallel()
 	for name, leave := range map[string]func(*browserTab){
-		"New":         func(b *browserTab) { b.OpenPlan(store.NewPlan()) },
+		"New":         func(b *browserTab) { b.Plan.Open(store.NewPlan()) },
 		"an example":  func(b *browserTab) { b.Open(store.PlanExamples[0].Link()) },
-		"a kept plan": func(b *browserTab) { b.Open(store.KeptAddress(b.Kept[0].ID)) },
+		"a kept plan": func(b *browserTab) { b.Open(store.KeptAddress(b.Plan.Kept[0].ID)) },
 	} {
 		for _, plan := range []view.Document{store.NewPlan(), planFrom(t, unevenDirs())} {
 			b := newBrowserTab(t, newStorage(), "view=sizing")
 			b.keepWithBrokers("4")
-			b.OpenPlan(plan)
+			b.Plan.Open(plan)
 			b.local.full = plan.Files == nil
-			b.SolveFor("retention")
+			b.Plan.SolveFor("retention")
 			b.Keep()
-			assert.False(t, b.IsUnsaved(), "a question is no edit")
-			b.Enter("brokers", "17")
+			assert.False(t, b.Plan.IsUnsaved(), "a question is no edit")
+			b.Plan.Enter("brokers", "17")
 			leave(b)
-			require.True(t, b.AsksToDiscard(), name)
-			b.CancelDiscard()
-			b.Discard()
+			require.True(t, b.Plan.AsksToDiscard(), name)
+			b.Plan.CancelDiscard()
+			b.Plan.Discard()
 			assert.Equal(t, "17", b.Text("brokers"), name)
 			leave(b)
-			b.Discard()
+			b.Plan.Discard()
 			assert.NotEqual(t, "17", b.Text("brokers"), name)
 		}
 	}

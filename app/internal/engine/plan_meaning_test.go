@@ -15,7 +15,7 @@ import (
 
 func withPlan(t *testing.T, d view.Document) *page {
 	p := open(t, "")
-	p.OpenPlan(d)
+	p.Plan.Open(d)
 	return p
 }
 
@@ -26,7 +26,7 @@ func runningA(t *testing.T) view.Document {
 
 func (p *page) setInFirstRow(settings string) {
 	for _, s := range link.Decode(settings) {
-		p.Enter(view.RowField(0, s.Key), s.Value)
+		p.Plan.Enter(view.RowField(0, s.Key), s.Value)
 	}
 }
 
@@ -52,18 +52,18 @@ func TestAPastedSizeWasMeasuredWithTheRetentionOfItsTopic(t *testing.T) {
 		{shortened, sizes, "3d", "1d"},
 	} {
 		p := withPlan(t, test.plan)
-		p.AddTopics(p.PastedTopics(p.readForPlan(test.table), nil), nil)
-		row := p.Plan.Topics[0]
+		p.Plan.AddTopics(p.Plan.PastedTopics(p.readForPlan(test.table), nil), nil)
+		row := p.Plan.Document.Topics[0]
 		assert.Equal(t, []string{test.measured, test.planned}, []string{row.Settings.Get(view.MeasuredRetention), row.Settings.Get("retention.ms")}, test)
-		assert.Empty(t, store.MissingRetention(row, store.TopicDefaults(p.Plan)), test)
+		assert.Empty(t, store.MissingRetention(row, store.TopicDefaults(p.Plan.Document)), test)
 	}
 }
 
 func TestAnExampleGivesNoValuesToPastedTopics(t *testing.T) {
 	t.Parallel()
 	p := open(t, store.StartOf(link.ClusterView))
-	p.ReplaceTopics(p.PastedTopics(p.readForPlan("Topic,MB/s\nclicks,5\n"), link.Decode("retention.ms=30d")), nil)
-	assert.Equal(t, "30d", p.Plan.Topics[0].Settings.Get("retention.ms"))
+	p.Plan.ReplaceTopics(p.Plan.PastedTopics(p.readForPlan("Topic,MB/s\nclicks,5\n"), link.Decode("retention.ms=30d")), nil)
+	assert.Equal(t, "30d", p.Plan.Document.Topics[0].Settings.Get("retention.ms"))
 }
 
 func TestALinksSizeWasMeasuredWithItsRetentionInAnySpelling(t *testing.T) {
@@ -87,21 +87,21 @@ func TestTheLogOfARunningTopicHasItsEnteredMeasurements(t *testing.T) {
 	} {
 		p := withPlan(t, test.plan)
 		p.setInFirstRow(test.entered)
-		p.OpenLog(0)
-		assert.ElementsMatch(t, link.Decode(test.today), p.Valid.Only(store.PerTopic, store.TopicSize, "retention.ms", view.MeasuredRetention), test.entered)
-		assert.ElementsMatch(t, link.Decode(test.tried), p.Tried(), test.entered)
+		p.Handover.OpenLog(0)
+		assert.ElementsMatch(t, link.Decode(test.today), p.Partition.Valid.Only(store.PerTopic, store.TopicSize, "retention.ms", view.MeasuredRetention), test.entered)
+		assert.ElementsMatch(t, link.Decode(test.tried), p.Partition.Tried(), test.entered)
 	}
 }
 
 func TestTheLogHasACountThatWasTypedAfterTheLastAnswer(t *testing.T) {
 	t.Parallel()
 	p := open(t, "view=sizing")
-	p.Enter("brokers", "6")
-	p.Enter(view.RowField(0, "partitions"), "")
-	p.Counts = p.plan().Counts
-	assert.NotEmpty(t, p.Counts)
+	p.Plan.Enter("brokers", "6")
+	p.Plan.Enter(view.RowField(0, "partitions"), "")
+	p.Plan.Counts = p.plan().Counts
+	assert.NotEmpty(t, p.Plan.Counts)
 	p.setInFirstRow("partitions=48")
-	p.OpenLog(0)
+	p.Handover.OpenLog(0)
 	assert.Equal(t, "48", p.Text("partitions"))
 }
 
@@ -137,7 +137,7 @@ func TestALinkKeepsAWordForThePartitionCount(t *testing.T) {
 		for _, count := range []string{"", "auto", "even", "6"} {
 			d := documentOf("disk", "brokers=3", "a topic.produce=1MB/s", "b topic.produce=1MB/s")
 			d.Cluster, d.Topics[1].Settings = d.Cluster.With("spread", spread), d.Topics[1].Settings.With("partitions", count)
-			assert.True(t, d.Equal(*open(t, view.WritePlan(d).Link).Plan), "spread=%s partitions=%s", spread, count)
+			assert.True(t, d.Equal(*open(t, view.WritePlan(d).Link).Plan.Document), "spread=%s partitions=%s", spread, count)
 		}
 	}
 }
@@ -145,17 +145,17 @@ func TestALinkKeepsAWordForThePartitionCount(t *testing.T) {
 func TestAListingKeepsTheServiceAndOutlastsMoreFiles(t *testing.T) {
 	t.Parallel()
 	p := open(t, "service=msk&retention.ms=4d&produce=1kB/s")
-	p.OpenListing([]view.File{{Data: []byte(oneListing)}})
+	p.Handover.OpenListing([]view.File{{Data: []byte(oneListing)}})
 	for _, step := range []struct{ paste, retention string }{
 		{"", "4d"},
 		{dfOf("$", 93), "4d"},
 		{"Topic: TOPIC\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=172800000\n", "2d"},
 	} {
-		if p.Open(p.RunningAddress()); step.paste != "" {
+		if p.Open(p.Running.Address()); step.paste != "" {
 			p.pasteText(step.paste)
 		}
-		p.Open(p.ScannedAddress(0))
-		p.LoadScannedTopic()
+		p.Open(p.Running.ScannedAddress(0))
+		p.Handover.LoadScannedTopic()
 		assert.Equal(t, []string{"msk", step.retention}, []string{p.Text(link.Service), p.Text("retention.ms")}, p.Link())
 	}
 }
@@ -163,15 +163,15 @@ func TestAListingKeepsTheServiceAndOutlastsMoreFiles(t *testing.T) {
 func TestReplacingTheTextKeepsWhatItDoesNotReplace(t *testing.T) {
 	t.Parallel()
 	p := openFiles(t, append(listedDirs("sizes", "a-0", "a-1"), textFile("df.txt", dfOf("$", 93))...))
-	p.SetBroker(outputOf(t, scanned(p, view.RunningPanel), "df").Key, "2")
+	p.Running.SetBroker(outputOf(t, scanned(p, view.RunningPanel), "df").Key, "2")
 	p.pasteText(describedA)
 	assert.Equal(t, "931 GiB", capacities(scanned(p, view.RunningPanel))["/d1 on broker 2"])
-	p.ReplaceText(strings.Replace(describedA, "2592", "1728", 1))
+	p.Running.ReplaceText(strings.Replace(describedA, "2592", "1728", 1))
 	assert.Equal(t, "931 GiB", capacities(scanned(p, view.RunningPanel))["/d1 on broker 2"])
 
 	p = openFiles(t, textFile("", describedA))
 	p.whatIf("disk", "2TB")
-	p.ReplaceText(describedA + dfOf("$", 93))
+	p.Running.ReplaceText(describedA + dfOf("$", 93))
 	assert.Equal(t, "2TB", p.Running.Settings.Get("disk"))
 	assert.Equal(t, describedA+dfOf("$", 93), string(p.Running.Text()))
 }

@@ -35,7 +35,7 @@ func TestAPlanHasTheStepsOfItsComparison(t *testing.T) {
 		p := openFiles(t, files)
 		p.planRunning()
 		settings := link.Decode(c.cluster)
-		p.SetFields("", settings...)
+		p.Plan.SetFields("", settings...)
 		p.setInFirstRow(c.topic)
 		for _, s := range link.Decode(c.topic) {
 			settings = settings.With("orders:"+s.Key, s.Value)
@@ -66,9 +66,9 @@ func TestTheDialogsOfAMoveAskForLargerDisksFirst(t *testing.T) {
 	}{{view.Fit, "&disk=3TB", "21d", true}, {"disk", "", "21d", true}, {"disk", "", "170h", false}} {
 		p := openFiles(t, []view.File{{Name: "snapshot.json", Data: data}})
 		p.planRunning()
-		p.SetFields("", link.Decode("placement=balanced"+c.cluster)...)
+		p.Plan.SetFields("", link.Decode("placement=balanced"+c.cluster)...)
 		p.setInFirstRow("retention.ms=" + c.retention)
-		p.Plan.Question = c.question
+		p.Plan.Document.Question = c.question
 		moves := get(p, view.BalancingPanel)
 		script := get(p, view.PlanExportPanel, func(r *view.Request) { r.Item = view.ExportCommand })
 		require.NotEmpty(t, moves.Steps, c)

@@ -13,8 +13,8 @@ import (
 // changeOf opens a running cluster in the mode for changes.
 func changeOf(t *testing.T, cluster string, topics ...view.Row) *page {
 	p := open(t, "")
-	p.OpenPlan(view.Document{Question: view.Fit, Cluster: link.Decode(cluster), Topics: topics})
-	p.PlanChange()
+	p.Plan.Open(view.Document{Question: view.Fit, Cluster: link.Decode(cluster), Topics: topics})
+	p.Plan.SwitchToChange()
 	return p
 }
 
@@ -29,8 +29,8 @@ func TestPlanKeepsTheSizeOfEachDisk(t *testing.T) {
 		{"log.dirs=2&disk=2TB", "3", "", `new disk of 2\DTB`},
 	} {
 		p := changeOf(t, "brokers=3&"+c.today, topic)
-		p.Enter(view.LogDirs, c.dirs)
-		p.Enter(view.RowField(0, "retention.ms"), c.retention)
+		p.Plan.Enter(view.LogDirs, c.dirs)
+		p.Plan.Enter(view.RowField(0, "retention.ms"), c.retention)
 		plan := open(t, p.Link()).plan()
 		assert.Regexp(t, c.want, fmt.Sprint(plan.Brief, plan.Cases[0]), c)
 	}
@@ -46,16 +46,16 @@ func TestPlanAppliesASolutionToTheChangedTopicsAlone(t *testing.T) {
 			view.Row{Name: "orders", Settings: link.Decode("topic.produce=2MB/s&retention.ms=3d&partitions=12")},
 			view.Row{Name: "clicks", Settings: link.Decode("topic.produce=6MB/s&retention.ms=2d&partitions=24")},
 			view.Row{Name: "audit", Settings: link.Decode("topic.produce=200kB/s&retention.ms=90d&partitions=6")})
-		p.Enter(view.RowField(0, c.key), c.tried)
-		p.Enter(view.RowField(1, c.key), c.tried)
-		p.SolveFor(c.question)
+		p.Plan.Enter(view.RowField(0, c.key), c.tried)
+		p.Plan.Enter(view.RowField(1, c.key), c.tried)
+		p.Plan.SolveFor(c.question)
 		assert.Regexp(t, "orders and .*clicks", open(t, p.Link()).headline())
 
-		p.Solved = p.plan().Solved
-		assert.Len(t, p.Solved, 2)
-		p.UseSolution()
-		assert.Regexp(t, c.want, p.Plan.Topics[0].Settings.Get(c.key))
-		p.SolveFor(view.Fit)
+		p.Plan.Solved = p.plan().Solved
+		assert.Len(t, p.Plan.Solved, 2)
+		p.Plan.UseSolution()
+		assert.Regexp(t, c.want, p.Plan.Document.Topics[0].Settings.Get(c.key))
+		p.Plan.SolveFor(view.Fit)
 		assert.Regexp(t, `^The change fits at (79|80)`, p.headline())
 	}
 }
@@ -64,12 +64,12 @@ func TestLessThanATriedRetentionShortensNothing(t *testing.T) {
 	t.Parallel()
 	p := open(t, "")
 	const config = "\nDynamic configs for topic %s are:\n  retention.ms=86400000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=86400000}\n"
-	p.OpenPlan(planFrom(t, unevenDirs()+fmt.Sprintf(config+config, "big", "small")))
-	p.Enter("disk", "4TB")
-	for row := range p.Plan.Topics {
-		p.Enter(view.RowField(row, "retention.ms"), "30d")
+	p.Plan.Open(planFrom(t, unevenDirs()+fmt.Sprintf(config+config, "big", "small")))
+	p.Plan.Enter("disk", "4TB")
+	for row := range p.Plan.Document.Topics {
+		p.Plan.Enter(view.RowField(row, "retention.ms"), "30d")
 	}
-	p.SolveFor("retention")
+	p.Plan.SolveFor("retention")
 	plan := p.plan()
 	assert.NotEmpty(t, plan.Solved, "%v %v", plan.Headline, plan.Problems)
 	assert.NotContains(t, fmt.Sprint(plan.Notices), "shortens")

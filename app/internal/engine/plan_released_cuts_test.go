@@ -24,7 +24,7 @@ func TestReleasedPlansWithACut(t *testing.T) {
 	}
 	check := func(b *browserTab, name string) {
 		assert.EqualValues(t, "ok", b.plan().Status, name)
-		assert.Len(t, b.Plan.Topics, 2, name)
+		assert.Len(t, b.Plan.Document.Topics, 2, name)
 		assert.Equal(t, want[name].restore, b.Text("retention.restore"), name)
 		assert.Contains(t, b.exportedPlan(view.ExportCommand), want[name].retention, name)
 		assert.NotRegexp(t, `--create --if-not-exists|\n  create `, b.exportedPlan(view.ExportCommand), name)
@@ -43,7 +43,7 @@ func TestReleasedPlansWithACut(t *testing.T) {
 	kept, err := os.ReadFile(release + "kept.json")
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(kept, &local.texts))
-	listed := newBrowserTab(t, local, "").Kept
+	listed := newBrowserTab(t, local, "").Plan.Kept
 	require.Len(t, listed, 1)
 	check(newBrowserTab(t, local, store.KeptAddress(listed[0].ID)), "declared-sale.json")
 }

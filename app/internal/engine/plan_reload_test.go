@@ -18,7 +18,7 @@ func TestReloadShowsThePlanOfItsOwnTab(t *testing.T) {
 	second.load(bar)
 	second.keepWithBrokers("5")
 
-	if first.StorageChanged(); first.Edited {
+	if first.Plan.StorageChanged(); first.Edited {
 		bar = first.RecordAddress()
 	}
 	first.load(bar)

@@ -23,7 +23,7 @@ func TestReplicasCannotStayOnARemovedDisk(t *testing.T) {
 	for value, removed := range map[string]string{"2": "/c", "/b,/c": "/a", "/a,/c,/new": "/b", "/a,/b,/c,/new": ""} {
 		p := openFiles(t, []view.File{{Name: "topics", Data: []byte(topics)}, {Name: "sizes", Data: []byte(sizes)}})
 		p.planRunning()
-		p.Enter("log.dirs", value)
+		p.Plan.Enter("log.dirs", value)
 		plan := p.plan()
 		assert.Equal(t, removed == "", len(plan.Placements) > 0, "%s offers today's placement", value)
 		assert.Equal(t, removed != "", strings.Contains(fmt.Sprint(plan.Causes), "removes "+removed), "%s: %v", value, plan.Causes)

@@ -14,7 +14,7 @@ func TestTheThroughputOfANewPlanCountsAsEntered(t *testing.T) {
 	t.Parallel()
 	for _, service := range []string{"", "ibm-event-streams"} {
 		p := open(t, "")
-		p.OpenPlan(store.NewPlan())
+		p.Plan.Open(store.NewPlan())
 		p.RunOn(service, "")
 		p.typeInto("partitions", "12")
 		p.typeInto("retention.bytes", "1GiB")
@@ -29,7 +29,7 @@ func TestSolutionForAllTopicsNamesThoseThatItShortens(t *testing.T) {
 		return view.Row{Name: name, Settings: view.Pairs{{Key: "topic.produce", Value: "1MB/s"}, {Key: "retention.ms", Value: retention}}}
 	}
 	p := open(t, "")
-	p.OpenPlan(view.Document{
+	p.Plan.Open(view.Document{
 		Question: "retention", Cluster: view.Pairs{{Key: "brokers", Value: "1"}, {Key: "disk", Value: "2TB"}},
 		Topics: []view.Row{row("audit", "90 days"), row("clicks", "1d"), row("ledger", "-1")},
 	})
@@ -39,10 +39,10 @@ func TestSolutionForAllTopicsNamesThoseThatItShortens(t *testing.T) {
 		}
 		return text
 	}
-	p.ChooseTopic(view.ClusterRow)
+	p.Plan.ChooseTopic(view.ClusterRow)
 	assert.Contains(t, notices(), "shortens the retention of audit (now 90 days), ledger (now -1).")
-	p.Solved = p.plan().Solved
-	p.UseSolution()
+	p.Plan.Solved = p.plan().Solved
+	p.Plan.UseSolution()
 	assert.NotContains(t, notices(), "shortens")
 }
 
@@ -50,12 +50,12 @@ func TestAServiceDoesNotWarnOfBrokersThatNobodyEntered(t *testing.T) {
 	t.Parallel()
 	for _, brokers := range []string{"", "5"} {
 		p := open(t, "")
-		p.OpenPlan(store.NewPlan())
+		p.Plan.Open(store.NewPlan())
 		if brokers != "" {
-			p.SetFields("", view.Pair{Key: "brokers", Value: brokers})
+			p.Plan.SetFields("", view.Pair{Key: "brokers", Value: brokers})
 		}
 		p.RunOn("ibm-event-streams", "")
-		p.SolveFor(view.Fit)
+		p.Plan.SolveFor(view.Fit)
 		assert.Equal(t, brokers, p.Text("brokers"))
 		assert.Equal(t, brokers != "", len(p.plan().Notices) > 0, p.plan().Notices)
 	}
@@ -67,7 +67,7 @@ func TestASizeLimitNamesTheTopicThatKeepsTheLeast(t *testing.T) {
 		return view.Row{Name: name, Settings: view.Pairs{{Key: "topic.produce", Value: rate}, {Key: "retention.ms", Value: "90d"}, {Key: "partitions", Value: "1"}}}
 	}
 	p := open(t, "")
-	p.OpenPlan(view.Document{
+	p.Plan.Open(view.Document{
 		Question: "retention.bytes", Cluster: view.Pairs{{Key: "brokers", Value: "1"}, {Key: "disk", Value: "2TB"}},
 		Topics: []view.Row{row("audit", "200kB/s"), row("clicks", "1MB/s")},
 	})

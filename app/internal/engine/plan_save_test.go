@@ -29,12 +29,12 @@ func (p *page) openCluster(files ...view.File) {
 	started := p.Use(view.ScanPlanPanel, view.Request{Files: files, FilesID: p.NewFilesID()}).Data
 	require.Empty(p.t, started.Errors)
 	started.Document.Files = view.FilesOfPlan(files)
-	p.OpenPlan(started.Document)
+	p.Plan.Open(started.Document)
 }
 
 // outcome returns the status, the figures and the commands of the plan.
 func (p *page) outcome() []any {
-	shown, r := p.plan(), p.PlanRequest()
+	shown, r := p.plan(), p.Plan.Request()
 	r.Item = "kafka-configs"
 	return []any{shown.Status, shown.Headline, shown.Gaps, shown.Breakdown, p.Use(view.PlanExportPanel, r).Data.Text}
 }
@@ -50,12 +50,12 @@ func TestNoSecretIsSavedLinkedOrKept(t *testing.T) {
 			b := newBrowserTab(t, newStorage(), "view=sizing")
 			b.engine.ReadAll = readAllAsJSON
 			read := b.Use(view.PlanPastePanel, view.Request{Files: []view.File{view.File(f)}, FilesID: b.NewFilesID()}).Data
-			b.AddTopics(b.PastedTopics(read, nil), b.PastedFields(read))
+			b.Plan.AddTopics(b.Plan.PastedTopics(read, nil), b.Plan.PastedFields(read))
 			written := b.save() + b.Link()
 
 			b.openCluster(view.File{Name: "dirs.txt", Data: []byte(unevenDirs())}, view.File(f))
-			b.Enter("disk", "2TB")
-			b.Enter(view.RowField(0, "retention.bytes"), "900GB")
+			b.Plan.Enter("disk", "2TB")
+			b.Plan.Enter(view.RowField(0, "retention.bytes"), "900GB")
 			want, file := b.outcome(), b.save()
 			b.Keep()
 			assert.NotContains(t, fmt.Sprint(written, file, b.Link(), b.Address(), b.local.texts, b.session.texts), secret)
@@ -128,11 +128,11 @@ func TestPlanIsNotSavedWithoutAFileThatCannotBeRead(t *testing.T) {
 	t.Parallel()
 	p, plan := open(t, ""), planFrom(t, unevenDirs())
 	plan.Files = append(plan.Files, view.File{Name: "values.yaml", Data: []byte("extraConfig: |\n  log.retention.hours=72\n")})
-	p.OpenPlan(plan) // this engine has no YAML reader
-	p.Enter("disk", "2TB")
-	p.SavePlan(func(string) { t.Error("the file would have another answer") })
+	p.Plan.Open(plan) // this engine has no YAML reader
+	p.Plan.Enter("disk", "2TB")
+	p.Plan.Save(func(string) { t.Error("the file would have another answer") })
 	assert.Contains(t, allText(t, p.Notices()), "values.yaml")
-	assert.True(t, p.IsUnsaved())
+	assert.True(t, p.Plan.IsUnsaved())
 }
 
 func TestPlanAcceptsTheFieldsOfADescription(t *testing.T) {
@@ -149,10 +149,10 @@ func TestPlanAcceptsTheFieldsOfADescription(t *testing.T) {
 		t.Run(c.next, func(t *testing.T) {
 			p := open(t, "")
 			p.openCluster(view.File{Name: "plan.json", Data: []byte(strings.Replace(saved, c.old, c.next, 1))})
-			assert.Len(t, p.Plan.Topics, 2)
+			assert.Len(t, p.Plan.Document.Topics, 2)
 			assert.Contains(t, p.headline(), c.usage)
 			p.openFile(p.save())
-			assert.Contains(t, plain(savedAnswer(t, *p.Plan).Headline), c.usage)
+			assert.Contains(t, plain(savedAnswer(t, *p.Plan.Document).Headline), c.usage)
 		})
 	}
 }

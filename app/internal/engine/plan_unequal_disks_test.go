@@ -93,7 +93,7 @@ func (d listedDisks) open(t *testing.T) *page {
 	}
 	p := open(t, store.EmptyChangeLink())
 	for _, field := range today {
-		p.Enter(view.TodayField(field.Key), field.Value)
+		p.Plan.Enter(view.TodayField(field.Key), field.Value)
 	}
 	return p
 }
@@ -120,7 +120,7 @@ func (d listedDisks) checkCopied(t *testing.T, v *view.Plan) bool {
 func (d listedDisks) checkSwitch(t *testing.T) (hasCopied bool) {
 	p := d.open(t)
 	before := p.plan()
-	p.Enter(view.PlacementKey, view.Balanced)
+	p.Plan.Enter(view.PlacementKey, view.Balanced)
 	after := p.plan()
 	require.Len(t, before.Placements, 2)
 	assert.Equal(t, before.Placements, after.Placements)
@@ -138,7 +138,7 @@ func (d listedDisks) checkSwitch(t *testing.T) (hasCopied bool) {
 // checkDiskFix selects the fix with larger disks.
 func (d listedDisks) checkDiskFix(t *testing.T, placement string) (found bool) {
 	p := d.open(t)
-	p.Enter(view.PlacementKey, placement)
+	p.Plan.Enter(view.PlacementKey, placement)
 	fixes := p.plan().Fixes
 	i := slices.IndexFunc(fixes, func(fix view.Action) bool { return fix.Key == "disk" })
 	if i < 0 {
@@ -212,7 +212,7 @@ func TestNoFixOfASearchShrinksADisk(t *testing.T) {
 	t.Parallel()
 	for _, largest := range []float64{2000, 16000} {
 		p := listedDisks{sizes: []float64{2000, 2000, largest, largest}, percents: []float64{85, 35, 15, 15}, replicas: 3, growth: 5}.open(t)
-		p.SolveFor("retention")
+		p.Plan.SolveFor("retention")
 		fixes := p.plan().Fixes
 		i := slices.IndexFunc(fixes, func(fix view.Action) bool { return fix.Key == "disk" })
 		require.GreaterOrEqual(t, i, 0, "%v", fixes)

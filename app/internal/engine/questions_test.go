@@ -77,10 +77,10 @@ func TestQuestions(t *testing.T) {
 		}},
 		{"which of hours, minutes and ms applies", "", func(t *testing.T, p *page) {
 			p.paste("log.retention.hours=168\nlog.retention.minutes=60\n")
-			assert.Equal(t, "1h", p.Field("retention.ms").Text)
-			assert.Contains(t, p.Field("retention.ms").Mark, "log.retention.minutes")
+			assert.Equal(t, "1h", p.Partition.Field("retention.ms").Text)
+			assert.Contains(t, p.Partition.Field("retention.ms").Mark, "log.retention.minutes")
 			p.paste("log.retention.hours=168\nlog.retention.minutes=60\nlog.retention.ms=7200000\n")
-			assert.Equal(t, "2h", p.Field("retention.ms").Text)
+			assert.Equal(t, "2h", p.Partition.Field("retention.ms").Text)
 		}},
 		{"the disk is full although retention is set", "produce=1MB/s&retention.bytes=112197632&retention.ms=-1&horizon=1d&disk=1GiB", func(t *testing.T, p *page) {
 			assert.GreaterOrEqual(t, p.bytes(report.OfPeak), 112197632+gib)
@@ -107,13 +107,13 @@ func TestQuestions(t *testing.T) {
 			assert.Greater(t, p.bytes(report.OfPeak), 86400*mib*0.99)
 		}},
 		{"a compacted topic ignores retention", "cleanup.policy=compact&retention.bytes=1536MiB&segment.bytes=256MiB&horizon=2d", func(t *testing.T, p *page) {
-			assert.True(t, p.Field("retention.bytes").Ignored)
+			assert.True(t, p.Partition.Field("retention.bytes").Ignored)
 			assert.Greater(t, p.tool("kafka-log-dirs", 2*units.Day), 2*86400*mib*0.99)
 		}},
 		{"future timestamps keep segments", "retention.ms=1d&timestamp.shift=30min&horizon=4d", func(t *testing.T, p *page) {
 			assert.GreaterOrEqual(t, seconds(t, p.breakdown(report.OfOldest).Total.Amount), 86400+1800.0)
 			p.Set("timestamp.shift", "2h") // Kafka 4 rejects more than an hour, but 3.9 does not
-			assert.Contains(t, p.Field("timestamp.shift").Problem, "message.timestamp.after.max.ms")
+			assert.Contains(t, p.Partition.Field("timestamp.shift").Problem, "message.timestamp.after.max.ms")
 			p.Set("kafka.version", "3.9")
 			assert.GreaterOrEqual(t, seconds(t, p.breakdown(report.OfOldest).Total.Amount), 86400+7200.0)
 		}},

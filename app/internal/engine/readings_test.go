@@ -27,7 +27,7 @@ func TestAPastedSeriesContinuesAfterItsEnd(t *testing.T) {
 
 			p = open(t, "view=cluster&c-source=scenario&"+plan+retention)
 			read := p.readForPlan(series)
-			p.AddTopics(p.PastedTopics(read, nil), p.PastedFields(read))
+			p.Plan.AddTopics(p.Plan.PastedTopics(read, nil), p.Plan.PastedFields(read))
 			require.Contains(t, p.Link(), "produce.series")
 			assert.Equal(t, want, p.plan().Status, p.Link())
 			assert.Equal(t, want, open(t, p.Link()).plan().Status, p.Link())
@@ -57,8 +57,8 @@ func TestAProductInTheDiskFieldIsNotOneDisk(t *testing.T) {
 	const plan = "view=cluster&c-source=scenario&partitions=1&replication.factor=3&brokers=3&retention.ms=7d&topic.produce=2.3MB/s"
 	for dirs, want := range map[string]string{"1": answer.StatusUnknown, "2": answer.StatusUnknown, "4": answer.StatusFails} {
 		p := open(t, plan)
-		p.Enter(view.LogDirs, dirs)
-		p.Enter("disk", "4x1TB")
+		p.Plan.Enter(view.LogDirs, dirs)
+		p.Plan.Enter("disk", "4x1TB")
 		assert.Equal(t, want, p.plan().Status, dirs)
 		assert.Equal(t, want, open(t, p.Link()).plan().Status, p.Link())
 	}

@@ -55,13 +55,13 @@ func TestAddedInputHasTheSameAnswerAfterSaveAndOpen(t *testing.T) {
 			for _, files := range c.added {
 				for _, p := range []*page{p, reopened} {
 					require.Empty(t, p.addToPlan(files))
-					p.MarkFilesRequested()
+					p.Plan.MarkFilesRequested()
 				}
 			}
 			require.NotEmpty(t, p.plan().Cases)
 			figures := func(p *page) []any {
 				shown := p.plan()
-				return []any{shown.Status, minutes.ReplaceAllString(plain(shown.Headline), ""), shown.UsageToday, shown.Breakdown[0], p.Plan.Today}
+				return []any{shown.Status, minutes.ReplaceAllString(plain(shown.Headline), ""), shown.UsageToday, shown.Breakdown[0], p.Plan.Document.Today}
 			}
 			assert.Equal(t, figures(p), figures(reopened))
 			assert.Equal(t, figures(p.savedAndOpened()), figures(reopened.savedAndOpened()), "after a second Save")

@@ -14,7 +14,7 @@ func reportOf(t *testing.T, fragment string, leader view.Leader, lead ...string)
 	p := open(t, fragment)
 	return get(p, view.ReportPanel, func(r *view.Request) {
 		if p.ShowsPlan() {
-			*r = p.PlanRequest()
+			*r = p.Plan.Request()
 		}
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(leader))
 	}).Text
@@ -28,8 +28,8 @@ func TestGuardsThePagesReportNamesEachLoss(t *testing.T) {
 
 	solved := func(disk string) string {
 		p := open(t, "view=sizing&for=retention&topic.name=a&more.topics=b,24,3,5MB/s,,retention.ms%3D3d&"+topic)
-		p.SetFields("", view.Pair{Key: view.RowField(0, "retention.ms"), Value: "3d"}, view.Pair{Key: "disk", Value: disk})
-		return get(p, view.ReportPanel, func(r *view.Request) { *r = p.PlanRequest() }).Text
+		p.Plan.SetFields("", view.Pair{Key: view.RowField(0, "retention.ms"), Value: "3d"}, view.Pair{Key: "disk", Value: disk})
+		return get(p, view.ReportPanel, func(r *view.Request) { *r = p.Plan.Request() }).Text
 	}
 	assert.Contains(t, solved("4TB"), "shortens the retention of a (now 3d)")
 	assert.NotContains(t, solved("40TB"), "shortens the retention")
@@ -66,7 +66,7 @@ func TestAReportNamesNoTopicForTheUsedSpace(t *testing.T) {
 		"typed=v%3D1%26:disk.used:%3D45%2525&brokers=6&disk=6.5TB&retention.ms=7d&baseline.plan=v%3D1%26view%3Dcluster%26c-source%3Dscenario%26spread%3Dauto%26" +
 		"all.topics%3Dv%253D1%2526retention.ms%253D7d%26brokers%3D6%26disk%3D4TB%26retention.ms%3D7d%26disk.used%3D45%2525"
 	p := newBrowserTab(t, newStorage(), sale).page
-	report := get(p, view.ReportPanel, func(r *view.Request) { *r = p.PlanRequest() }).Text
+	report := get(p, view.ReportPanel, func(r *view.Request) { *r = p.Plan.Request() }).Text
 	assert.Contains(t, report, "Keep the records for")
 	assert.NotContains(t, report, "Keep topic")
 }

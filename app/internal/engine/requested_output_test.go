@@ -22,7 +22,7 @@ func TestOnlyRequestedOutputReplacesSilently(t *testing.T) {
 		p.planRunning()
 		require.Empty(t, p.addToPlan(listedDirs("newer sizes", c.brokers...)))
 		if c.isRequested {
-			p.MarkFilesRequested()
+			p.Plan.MarkFilesRequested()
 		}
 		assert.Equal(t, c.warns, strings.Contains(allText(t, p.plan().Notices), "earlier output"), "%+v", c)
 		assert.Equal(t, c.warns, strings.Contains(allText(t, p.savedAndOpened().plan().Notices), "earlier output"), "saved: %+v", c)
@@ -30,10 +30,10 @@ func TestOnlyRequestedOutputReplacesSilently(t *testing.T) {
 }
 
 func (p *page) savedAndOpened() *page {
-	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.PlanRequest()).Data.File))
+	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.Plan.Request()).Data.File))
 	require.NoError(p.t, err)
 	opened := open(p.t, "view=sizing")
-	opened.OpenPlan(saved)
+	opened.Plan.Open(saved)
 	return opened
 }
 
@@ -48,12 +48,12 @@ func TestSaveKeepsOnlyTheRequestedPaste(t *testing.T) {
 	p.whatIf(view.EachDisk, "1TB")
 	p.planRunning()
 	require.Empty(t, p.addToPlan(pastedTools("a-0 a-1", "a-2", "")))
-	p.MarkFilesRequested()
+	p.Plan.MarkFilesRequested()
 	opened := p.savedAndOpened()
 	assert.Equal(t, p.plan().Headline, opened.plan().Headline)
 	assert.Empty(t, opened.plan().Notices)
-	assert.Len(t, opened.Plan.Files, 2)
-	for _, f := range opened.Plan.Files {
+	assert.Len(t, opened.Plan.Document.Files, 2)
+	for _, f := range opened.Plan.Document.Files {
 		assert.Equal(t, "pasted text", view.FileName(f))
 	}
 }
@@ -63,7 +63,7 @@ func TestBalancingIsTheFirstFixForAnAddedBroker(t *testing.T) {
 	p := openFiles(t, pastedTools("a-0 a-1", "a-2"))
 	p.whatIf(view.EachDisk, "240GB")
 	p.planRunning()
-	p.Enter("brokers", "3")
+	p.Plan.Enter("brokers", "3")
 	fixes := p.plan().Fixes
 	require.NotEmpty(t, fixes)
 	assert.Equal(t, "Balance the replicas", fixes[0].Label, fixes)

@@ -89,10 +89,10 @@ func TestOutputsOfTheScriptMayShareAName(t *testing.T) {
 	t.Parallel()
 	from := func(host string) []view.File { return textFile("kafka.txt", "# partsize-collect/1\n== "+host+"\n") }
 	p := open(t, store.StartOf(view.RunningView))
-	p.AddToRunning(from("a"))
-	p.AddToRunning(from("a"))
+	p.Running.Add(from("a"))
+	p.Running.Add(from("a"))
 	assert.Equal(t, []string{"kafka.txt"}, p.fileNames(), "the same file again")
-	p.AddToRunning(slices.Concat(from("b"), from("c")))
+	p.Running.Add(slices.Concat(from("b"), from("c")))
 	assert.Equal(t, []string{"kafka.txt", "kafka.txt (2)", "kafka.txt (3)"}, p.fileNames())
 	assert.Empty(t, p.Running.Replaced)
 }
@@ -106,7 +106,7 @@ func TestTheMeasuredDiskHasTheFirstBar(t *testing.T) {
 	}
 	for _, id := range []string{"", "node.id=2\n"} {
 		p := openFiles(t, textFile("", id+dfOf("$", 86)+"$ ls -lR --full-time /d1\n"+listingOf(20, 4)))
-		p.AddToRunning(listedDirs("sizes", partitions...))
+		p.Running.Add(listedDirs("sizes", partitions...))
 		v := scanned(p, view.RunningPanel)
 		require.NotEmpty(t, v.Dirs, id)
 		assert.Contains(t, plain(v.Dirs[0].Used), "86 %", id)

@@ -19,12 +19,12 @@ func TestRefusedFileIsForgottenAtTheNextDrop(t *testing.T) {
 	archive := textFile("kafka.txt.gz", "\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\xcb\x48")
 	p := openFiles(t, archive)
 	assert.NotEmpty(t, scanned(p, view.SizesPanel).Problems)
-	p.AddToRunning(textFile("kafka.txt", dfOf("", 50)))
+	p.Running.Add(textFile("kafka.txt", dfOf("", 50)))
 	assert.Equal(t, []string{"kafka.txt"}, p.fileNames())
 
-	p.AddToRunning(archive)
+	p.Running.Add(archive)
 	scanned(p, view.SizesPanel)
-	p.AddToRunning(textFile("other.txt", dfOf("", 60)))
+	p.Running.Add(textFile("other.txt", dfOf("", 60)))
 	assert.Equal(t, []string{"kafka.txt", "other.txt"}, p.fileNames(), "a file that was read stays")
 }
 

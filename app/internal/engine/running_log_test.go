@@ -15,14 +15,14 @@ import (
 
 // openTopic opens the log of a topic of the running cluster.
 func (p *page) openTopic(name string) {
-	p.Open(p.ScannedAddress(0))
-	require.True(p.t, p.LoadScannedTopic())
-	p.Open(p.ScannedAddress(slices.Index(p.Topic.Names, name)))
-	require.True(p.t, p.LoadScannedTopic())
+	p.Open(p.Running.ScannedAddress(0))
+	require.True(p.t, p.Handover.LoadScannedTopic())
+	p.Open(p.Running.ScannedAddress(slices.Index(p.Partition.Topic.Names, name)))
+	require.True(p.t, p.Handover.LoadScannedTopic())
 }
 
 func (p *page) scannedLog() (*view.Log, map[string]string) {
-	withFiles := func(r *view.Request) { *r = p.WithScannedLog(*r) }
+	withFiles := func(r *view.Request) { *r = p.Handover.WithScannedLog(*r) }
 	parts := map[string]string{}
 	for id, markup := range get(p, view.FramePanel, withFiles).Parts {
 		parts[id] = plain(view.Plain(regexp.MustCompile(`<[^>]+>`).ReplaceAllString(markup, "")))
@@ -35,9 +35,9 @@ func TestEveryScannedTopicOpensItsLog(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1&view=running")
 	p.openTopic("audit")
-	for _, name := range p.Topic.Names {
+	for _, name := range p.Partition.Topic.Names {
 		p.openTopic(name)
-		p.SetTry("segment.ms", "1h")
+		p.Partition.SetTry("segment.ms", "1h")
 		log, parts := p.scannedLog()
 		assert.Contains(t, log.Note, "Partition "+name+"-")
 		assert.Equal(t, "now", parts[view.PartClock], name)
@@ -56,12 +56,12 @@ func TestAFutureTimestampHoldsBackLaterSegments(t *testing.T) {
 	assert.Contains(t, parts[view.PartWhy], "holds back all later segments")
 	assert.Regexp(t, `^135 GiB`, parts[view.PartTodayTotal])
 
-	p.SetTry("retention.ms", "1h")
+	p.Partition.SetTry("retention.ms", "1h")
 	log, parts = p.scannedLog()
 	assert.Nil(t, log.Try.Figures, "the finding stays the headline")
 	assert.NotContains(t, parts[view.PartTryTotal], "falls")
-	p.SetTry("retention.ms", "")
-	p.SetTry("retention.bytes", "20GiB")
+	p.Partition.SetTry("retention.ms", "")
+	p.Partition.SetTry("retention.bytes", "20GiB")
 	_, parts = p.scannedLog()
 	assert.Regexp(t, `falls to 2[01]\.\d GiB`, parts[view.PartTryTotal])
 }
@@ -79,7 +79,7 @@ func TestAListingShowsItsOwnSegments(t *testing.T) {
 		p := open(t, "v=1&view=running")
 		files := []view.File{{Data: []byte(command + oneListing)}}
 		require.True(t, view.ListsSegments(files))
-		p.OpenRunning(files)
+		p.Running.Open(files)
 		require.True(t, scanned(p, view.SizesPanel).OnePartition)
 		p.openTopic("orders")
 		log, parts := p.scannedLog()
@@ -111,7 +111,7 @@ func TestNoAgeIsInventedForFilesWithoutOne(t *testing.T) {
 	const sizes = `{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[{"partition":"orders-0","size":1363148800}]}]}]}`
 	for text, want := range map[string]string{sizes: "1.27 GiB in 2 segments", regexp.MustCompile(`03-.. ..:00`).ReplaceAllString(oneListing, "03-05 09:00"): "1.27 GiB in 4 segments"} {
 		p := open(t, "v=1&view=running")
-		p.OpenRunning([]view.File{{Data: []byte(text)}})
+		p.Running.Open([]view.File{{Data: []byte(text)}})
 		p.openTopic("orders")
 		_, parts := p.scannedLog()
 		assert.Equal(t, want, parts[view.PartTodayTotal])
@@ -122,9 +122,9 @@ func TestNoAgeIsInventedForFilesWithoutOne(t *testing.T) {
 func TestALimitAboveTheDefaultDeletesRecordsOfAListing(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1&view=running")
-	p.OpenRunning([]view.File{{Data: []byte(strings.Replace(oneListing, "03-02", "02-20", 1))}})
+	p.Running.Open([]view.File{{Data: []byte(strings.Replace(oneListing, "03-02", "02-20", 1))}})
 	p.openTopic("orders")
-	p.SetTry("retention.ms", "8d")
+	p.Partition.SetTry("retention.ms", "8d")
 	log, parts := p.scannedLog()
 	assert.True(t, log.Try.LosesData)
 	assert.Contains(t, parts[view.PartTryTotal], "the next retention check leaves 800 MiB")

@@ -34,7 +34,7 @@ func withSizes(t *testing.T, brokers [][]int64, more ...view.File) *page {
 	data, err := json.Marshal(map[string]any{"version": 1, "brokers": listed})
 	require.NoError(t, err)
 	p := open(t, "#v=1&view=running")
-	p.OpenRunning(append(more, view.File{Name: "log-dirs.txt", Data: data}))
+	p.Running.Open(append(more, view.File{Name: "log-dirs.txt", Data: data}))
 	return p
 }
 

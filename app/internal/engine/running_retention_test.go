@@ -20,7 +20,7 @@ func onDefaultRetention(configs string) string {
 
 func triedRetention(t *testing.T, text string) *page {
 	p := openRunning(t)
-	p.OpenRunning([]view.File{{Name: "paste.txt", Data: []byte(text)}})
+	p.Running.Open([]view.File{{Name: "paste.txt", Data: []byte(text)}})
 	p.whatIf(view.EachDisk, "1TB")
 	p.whatIf("orders:retention.ms", "3d")
 	return p

@@ -15,8 +15,8 @@ import (
 
 func runningOf(t *testing.T, text []byte, whatIfs string) *view.Running {
 	p := open(t, store.ExampleCluster)
-	p.OpenRunning([]view.File{{Name: "broker.txt", Data: text}})
-	r := p.RunningRequest()
+	p.Running.Open([]view.File{{Name: "broker.txt", Data: text}})
+	r := p.Running.Request()
 	r.Settings = link.WordPairs(whatIfs)
 	return p.Use(view.RunningPanel, r).Data
 }
@@ -50,9 +50,9 @@ func TestAWhatIfNamesThePeakThatItsPlanHas(t *testing.T) {
 	for _, retention := range []string{"12h", "1d", "36h"} {
 		whatIfs := view.Pairs{{Key: "orders:retention.ms", Value: retention}, {Key: "clicks:retention.ms", Value: retention}}
 		planned := planOfSample(t, whatIfs...)
-		peak := plain(view.Plain(planned.Use(view.PlanPanel, planned.PlanRequest()).Data.Cases[0].Figure))
+		peak := plain(view.Plain(planned.Use(view.PlanPanel, planned.Plan.Request()).Data.Cases[0].Figure))
 		r := openRunning(t, sampleScan)
-		request := r.RunningRequest()
+		request := r.Running.Request()
 		request.Settings = whatIfs
 		assert.Contains(t, plain(r.Use(view.RunningPanel, request).Data.Headline), peak, retention)
 	}
@@ -62,7 +62,7 @@ func TestAnOldScanHasOneHeadlineAndOneSizeOutsideTheReplicas(t *testing.T) {
 	t.Parallel()
 	p := openRunning(t, sampleScan)
 	for hours, isOld := range map[int]bool{5: false, 9 * 24: true} {
-		request := editedRequest(p.RunningRequest(), hoursLater(hours, ""))
+		request := editedRequest(p.Running.Request(), hoursLater(hours, ""))
 		request.Options = request.Options.With(view.RunningDirs, "1")
 		v := p.Use(view.RunningPanel, request).Data
 		const cause = "150 MiB is not in replicas"

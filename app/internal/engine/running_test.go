@@ -35,21 +35,23 @@ func openRunning(t *testing.T, paths ...string) *page {
 		files = append(files, view.File{Name: path[strings.LastIndexByte(path, '/')+1:], Data: data})
 	}
 	if files != nil {
-		p.OpenRunning(files)
+		p.Running.Open(files)
 	}
 	return p
 }
 
 // scanned returns a panel of the running cluster. options are keys and values in turn.
 func scanned[T any](p *page, panel view.Panel[T], options ...string) *T {
-	r := p.FreeRequest(view.Pair{Key: view.RunningDirs, Value: "6"}, view.Pair{Key: view.RunningTopics, Value: "7"})
+	r := p.Running.FreeRequest(view.Pair{Key: view.RunningDirs, Value: "6"}, view.Pair{Key: view.RunningTopics, Value: "7"})
 	for i := 0; i < len(options); i += 2 {
 		r.Options = r.Options.With(options[i], options[i+1])
 	}
 	return p.Use(panel, r).Data
 }
 
-func (p *page) whatIf(key, value string) { p.SetWhatIfs(key, view.Pair{Key: key, Value: value}) }
+func (p *page) whatIf(key, value string) {
+	p.Running.SetWhatIfs(key, view.Pair{Key: key, Value: value})
+}
 
 // askCLI answers a question about the page's files as the CLI does.
 func (p *page) askCLI(q answer.Question, format answer.Format, settings ...view.Pair) (*answer.Answer, string) {
@@ -71,7 +73,7 @@ func TestRunningClusterIsTheScanOfTheCLI(t *testing.T) {
 		v := scanned(p, view.RunningPanel)
 		amount, err := units.ParseBytes(scanned(p, view.FreeSpacePanel).Amount)
 		require.NoError(t, err, paths)
-		now := units.Millis(number(t, cmp.Or(p.RunningRequest().Options.Get(view.RunningNow), "0")))
+		now := units.Millis(number(t, cmp.Or(p.Running.Request().Options.Get(view.RunningNow), "0")))
 		cli, _ := p.askCLI(answer.Scan{Now: now}, answer.JSON)
 		assert.Equal(t, []string{cli.Brief().Status, cli.Brief().Headline}, []string{v.Status, plain(v.Headline)}, paths)
 
@@ -174,17 +176,17 @@ func TestOldSnapshotHasDates(t *testing.T) {
 func TestFilesAreAddedToARunningCluster(t *testing.T) {
 	t.Parallel()
 	p, sizes := openRunning(t), openRunning(t, observedFiles+"log-dirs.txt").Running.Files
-	p.AddToRunning(sizes)
+	p.Running.Add(sizes)
 	assert.False(t, p.Running.Example, "real files replace the example")
-	p.AddToRunning([]view.File{{Name: "notes.txt", Data: []byte("hello")}})
-	p.AddToRunning(sizes)
+	p.Running.Add([]view.File{{Name: "notes.txt", Data: []byte("hello")}})
+	p.Running.Add(sizes)
 	assert.Len(t, p.Running.Files, 2)
 	v := scanned(p, view.RunningPanel)
 	assert.NotEmpty(t, v.Dirs, "an unreadable file does not block the answer")
 	assert.Equal(t, []any{"notes.txt", view.OutputSkipped}, []any{v.Outputs[0].File, v.Outputs[0].State})
-	p.RemoveFromRunning("notes.txt")
+	p.Running.Remove("notes.txt")
 	assert.NotContains(t, plain(scanned(p, view.RunningPanel).Headline), "notes.txt")
-	p.AddToRunning([]view.File{view.ExampleSnapshot()})
+	p.Running.Add([]view.File{view.ExampleSnapshot()})
 	assert.Len(t, p.Running.Files, 1, "a snapshot replaces the files")
 }
 

@@ -22,7 +22,7 @@ func dfOf(prompt string, percent int) string {
 		prompt, percent, 100-percent)
 }
 
-func (p *page) pasteText(text string) { p.AddToRunning(textFile("", text)) }
+func (p *page) pasteText(text string) { p.Running.Add(textFile("", text)) }
 
 func (p *page) fileNames() (names []string) {
 	for _, f := range p.Running.Files {
@@ -56,7 +56,7 @@ func TestRunningClusterOpensOnItsField(t *testing.T) {
 		assert.Equal(t, []string{""}, p.fileNames())
 	}
 	assert.True(t, open(t, p.Address()).Running.Forgotten, "a reload")
-	p.OpenRunning(nil)
+	p.Running.Open(nil)
 	assert.Equal(t, start, p.Address())
 }
 
@@ -75,12 +75,12 @@ func TestPastesJoinOneText(t *testing.T) {
 	p.pasteText("apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n")
 	assert.Equal(t, []string{"", "Pasted text", "Pasted text (2)", "Pasted text (3)"}, p.fileNames())
 
-	p.TypeText(both + "#")
-	p.TypeText(both + "# a note")
-	p.ReplaceText(dfOf("$", 40))
+	p.Running.TypeText(both + "#")
+	p.Running.TypeText(both + "# a note")
+	p.Running.ReplaceText(dfOf("$", 40))
 	assert.Equal(t, dfOf("$", 40), text())
 	assert.Len(t, p.Running.Files, 4)
-	p.OpenRunning(nil)
+	p.Running.Open(nil)
 	for _, want := range []string{dfOf("$", 40), both + "# a note", both} {
 		p.StepRunning(true)
 		assert.Equal(t, want, text())
@@ -100,8 +100,8 @@ func TestAChosenBrokerSurvivesEditsAndSaving(t *testing.T) {
 		assert.Contains(t, plain(view.Plain(d.Bar.Summary)), fmt.Sprint("773 GiB more if df is from broker ", i+1))
 	}
 
-	p.SetBroker(df.Key, "2")
-	p.TypeText("$ date\nTue Oct 13 14:10:02 UTC 2026\n" + dfOf("$", 94))
+	p.Running.SetBroker(df.Key, "2")
+	p.Running.TypeText("$ date\nTue Oct 13 14:10:02 UTC 2026\n" + dfOf("$", 94))
 	want := map[string]string{"/d1 on broker 1": "", "/d1 on broker 2": "931 GiB"}
 	v = scanned(p, view.RunningPanel)
 	assert.Equal(t, want, capacities(v))
@@ -111,11 +111,11 @@ func TestAChosenBrokerSurvivesEditsAndSaving(t *testing.T) {
 	sum := p.plan().Breakdown
 	assert.NotContains(t, sum[len(sum)-1].Note, "in total", "one disk's size is unknown")
 	assert.Contains(t, p.plan().Missing.Placeholder, "1 TB")
-	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.PlanRequest()).Data.File))
+	saved, err := view.DecodeDocument("plan", []byte(p.Use(view.SavedPlanPanel, p.Plan.Request()).Data.File))
 	require.NoError(t, err)
 	assert.Equal(t, want, capacities(scanned(openFiles(t, saved.Files), view.RunningPanel)))
 
-	p.ReplaceText(dfOf("$", 50))
+	p.Running.ReplaceText(dfOf("$", 50))
 	assert.Empty(t, outputOf(t, scanned(p, view.RunningPanel), "df").Broker, "this may be another host")
 }
 
@@ -126,7 +126,7 @@ func TestRemovingAReplacedOutput(t *testing.T) {
 		p := openFiles(t, textFile(name, dfOf(prompt, 96)+dfOf(prompt, 40)))
 		earlier := scanned(p, view.RunningPanel).Outputs[0]
 		require.True(t, earlier.Remove && earlier.State == view.OutputReplaced, earlier)
-		p.RemoveOutput(earlier)
+		p.Running.RemoveOutput(earlier)
 		assert.Equal(t, textFile(name, dfOf(prompt, 40)), p.Running.Files)
 	}
 }
@@ -177,10 +177,10 @@ func TestPastedTextIsInNoExport(t *testing.T) {
 	p := open(t, store.StartOf(view.RunningView))
 	p.pasteText(dfOf("$ kubectl --token "+secret+" exec kafka-1 --", 93) + "$ export PASSWORD=" + secret + "\n$ ./login --password=" + secret + "\nwelcome, " + secret +
 		"\n$ kafka-log-dirs.sh --describe --command-config " + secret + "\n" + string(listedDirs("", "a-0", "a-1")[0].Data))
-	asJSON := p.FreeRequest()
+	asJSON := p.Running.FreeRequest()
 	asJSON.Item = view.ExportJSON
 	shown := []any{p.Address(), p.Link(), scanned(p, view.RunningPanel), scanned(p, view.ScanExportPanel), p.Use(view.ScanExportPanel, asJSON).Data}
 	p.planRunning()
-	shown = append(shown, p.Address(), p.Use(view.SavedPlanPanel, p.PlanRequest()).Data)
+	shown = append(shown, p.Address(), p.Use(view.SavedPlanPanel, p.Plan.Request()).Data)
 	assert.NotContains(t, allText(t, shown), secret)
 }

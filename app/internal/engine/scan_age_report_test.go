@@ -14,10 +14,10 @@ func TestGuardsADeletingCommandFromAnOldScanAsksForANewOne(t *testing.T) {
 	t.Parallel()
 	plan, log := planOfSample(t, view.Pair{Key: "orders:retention.ms", Value: "1d"}), openRunning(t, sampleScan)
 	log.openTopic("orders")
-	log.SetTry("retention.ms", "1d")
+	log.Partition.SetTry("retention.ms", "1d")
 	for hours, isOld := range map[int]bool{5: false, 9 * 24: true} {
-		ofPlan := plan.Use(view.ReportPanel, editedRequest(plan.PlanRequest(), hoursLater(hours, ""))).Data.Text
-		withFiles := func(r *view.Request) { *r = log.WithScannedLog(*r) }
+		ofPlan := plan.Use(view.ReportPanel, editedRequest(plan.Plan.Request(), hoursLater(hours, ""))).Data.Text
+		withFiles := func(r *view.Request) { *r = log.Handover.WithScannedLog(*r) }
 		for _, report := range []string{ofPlan, get(log, view.ReportPanel, withFiles, hoursLater(hours, "")).Text} {
 			_, commands, _ := strings.Cut(report, "## Commands")
 			require.Contains(t, commands, "retention.ms=86400000", report)
@@ -36,8 +36,8 @@ func TestGuardsADeletingCommandFromAnOldScanAsksForANewOne(t *testing.T) {
 func TestAnUneditedPlanKeepsTheDatesAndTheDiskOfItsScan(t *testing.T) {
 	t.Parallel()
 	p := planOfSample(t)
-	assert.Equal(t, "365MiB", p.Plan.Today.Get("disk"))
-	report := spaced(p.Use(view.ReportPanel, editedRequest(p.PlanRequest(), hoursLater(9*24, ""))).Data.Text)
+	assert.Equal(t, "365MiB", p.Plan.Document.Today.Get("disk"))
+	report := spaced(p.Use(view.ReportPanel, editedRequest(p.Plan.Request(), hoursLater(9*24, ""))).Data.Text)
 	assert.Contains(t, report, scanAgain)
 	assert.NotContains(t, report, "364 MiB")
 }

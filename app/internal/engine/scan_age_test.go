@@ -34,7 +34,7 @@ func planOfSample(t *testing.T, whatIfs ...view.Pair) *page {
 	for _, w := range whatIfs {
 		p.whatIf(w.Key, w.Value)
 	}
-	p.PlanRunning(p.Use(view.ScanPlanPanel, p.RunningRequest()).Data.Document)
+	p.Handover.PlanRunning(p.Use(view.ScanPlanPanel, p.Running.Request()).Data.Document)
 	return p
 }
 
@@ -43,7 +43,7 @@ func spaced(text string) string { return plain(view.Plain(text)) }
 func TestAPlanSaysHowOldItsScanIs(t *testing.T) {
 	t.Parallel()
 	p := planOfSample(t, view.Pair{Key: "orders:retention.ms", Value: "1d"})
-	require.NotEmpty(t, p.PlanRequest().Options.Get(view.RunningNow))
+	require.NotEmpty(t, p.Plan.Request().Options.Get(view.RunningNow))
 	for hours, want := range map[int]string{
 		5:      "",
 		30:     "This data is over a day old, and all times count from 30 Dec 2026. " + scanAgain,
@@ -54,7 +54,7 @@ func TestAPlanSaysHowOldItsScanIs(t *testing.T) {
 		for _, n := range v.Notices {
 			notices += plain(n.Text)
 		}
-		script := p.Use(view.PlanExportPanel, editedRequest(p.PlanRequest(), hoursLater(hours, view.ExportCommand))).Data
+		script := p.Use(view.PlanExportPanel, editedRequest(p.Plan.Request(), hoursLater(hours, view.ExportCommand))).Data
 		require.Regexp(t, `--add-config retention.ms=86400000|change orders retention.ms 432000000 86400000`, script.Text)
 		assert.True(t, want == "" || view.IsScript(script.Text), "commands from an old scan check the old value")
 		if want == "" {

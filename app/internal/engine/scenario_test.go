@@ -80,7 +80,7 @@ func TestPastedDescriptionBecomesTheScenario(t *testing.T) {
 	sized := get(source, view.PlanPanel)
 
 	p := open(t, "cleanup.policy=compact&log.retention.hours=1&produce=1MB/s&for=brokers")
-	a, err := answer.Ask(t.Context(), answer.LoadLink(source.Valid, source.Options, nil), answer.Size{})
+	a, err := answer.Ask(t.Context(), answer.LoadLink(source.Partition.Valid, source.Partition.Options, nil), answer.Size{})
 	require.NoError(t, err)
 	result := p.paste(a.Detail.(*sizing.Result).Description)
 	require.Empty(t, result.Errors)
@@ -97,7 +97,7 @@ func TestPastedTopicsKeepTheirOrigins(t *testing.T) {
 		"Topic: b\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: compression.type=zstd\n")
 	p.Set(link.MoreTopics, result.Others)
 	assert.NotEqual(t, view.Error, p.in(link.ServiceView).Level, "the setting may be the broker's default")
-	p.Enter(view.RowField(1, "compression.type"), "zstd")
+	p.Plan.Enter(view.RowField(1, "compression.type"), "zstd")
 	assert.Equal(t, view.Error, p.in(link.ServiceView).Level, "the service rejects it as an override")
 }
 

@@ -21,7 +21,7 @@ func TestASizeLimitAboveThePartitionsHasAThresholdOnThePage(t *testing.T) {
 		assert.Equal(t, !loses, strings.Contains(headline, "deletes records if a partition exceeds 400 GB"), headline)
 
 		p := open(t, "v=1&view=partition&topic.size=200GB&retention.ms=5d&partitions=1")
-		p.SetTry("retention.bytes", limit)
+		p.Partition.SetTry("retention.bytes", limit)
 		trial := get(p, view.LogPanel).Try
 		assert.Equal(t, loses, trial.LosesData, limit)
 		assert.Contains(t, trial.Caution, "deletes records")

@@ -35,7 +35,7 @@ func TestExamplePredictsNothingAboutTheDisk(t *testing.T) {
 	const tiered = "&remote.storage.enable=true&local.retention.ms=1d&steps=2d%20remote-down%3B3d%20remote-up"
 	for _, settings := range []string{"disk=100GB&partitions=3", "disk=650GB", "disk=120GB" + tiered} {
 		p := open(t, settings)
-		require.True(t, p.IsValid(), settings)
+		require.True(t, p.Partition.IsValid(), settings)
 		a, lanes, chart := get(p, view.AnswerPanel), get(p, view.TieredPanel), get(p, view.ChartPanel, wholeTime)
 		assert.Equal(t, summary(t, settings, answer.Partition{}), plain(get(p, view.BriefPanel).Headline))
 		assert.False(t, lanes.HasDisk, "the views ask when the disk is full")
@@ -89,7 +89,7 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 		assert.Contains(t, plain(view.Plain(get(p, view.CardPanel).Text)), "Each 1 MB/s written needs 260 GB")
 
 		p.Set("disk", "2TB")
-		p.SolveFor("throughput")
+		p.Plan.SolveFor("throughput")
 		assert.Contains(t, plain(get(p, view.PlanPanel).Headline), "allow up to")
 	}
 	assert.Contains(t, get(open(t, "topic.size=39GB&retention.ms=-1"), view.PlanPanel).Problems[0].Text, "The size of the topic does not give the throughput")
@@ -99,14 +99,14 @@ func TestSizingDoesNotSizeTheExample(t *testing.T) {
 func TestMeasuredSizeInTheForm(t *testing.T) {
 	t.Parallel()
 	p := open(t, "topic.size=39GB&retention.ms=1d")
-	f := p.VolumeField(store.PerTopic)
+	f := p.Partition.VolumeField(store.PerTopic)
 	assert.Equal(t, []string{"", "444kB/s"}, []string{f.Text, f.Placeholder})
 	a := get(p, view.AnswerPanel)
 	assert.Contains(t, plain(get(p, view.BriefPanel).Question), "A size of 39 GB")
 	assert.Empty(t, a.Example)
 	assert.Equal(t, "39.8 GB", a.Figures[0].Value[0].Text+" "+a.Figures[0].Unit, "the units are those of the headline")
 	assert.NotContains(t, allText(t, a.Figures), "minimum", "measured data has no known minimum age")
-	assert.Equal(t, "Unknown", open(t, "topic.size=1GB&retention.ms=-1").VolumeField(store.PerTopic).Placeholder)
+	assert.Equal(t, "Unknown", open(t, "topic.size=1GB&retention.ms=-1").Partition.VolumeField(store.PerTopic).Placeholder)
 }
 
 func TestServiceDoesNotCheckTheExample(t *testing.T) {
@@ -173,16 +173,16 @@ func TestTheAnswerMarksAssumedFields(t *testing.T) {
 	p := open(t, "v=1&produce=10/s&replication.factor=2&disk=1TB&"+link.Unknown+"=segment.ms")
 	get(p, view.AnswerPanel)
 	for key, mark := range map[string]string{"record.value": "Assumed", "brokers": "Assumed", "segment.ms": "Assumed", "segment.bytes": "", "replication.factor": ""} {
-		assert.Equal(t, mark, p.Field(key).Mark, key)
+		assert.Equal(t, mark, p.Partition.Field(key).Mark, key)
 	}
-	assert.Equal(t, "2", p.Field("brokers").Text)
+	assert.Equal(t, "2", p.Partition.Field("brokers").Text)
 }
 
 func TestAnEmbedShowsTheThroughputOfAChartThatArrivesLate(t *testing.T) {
 	t.Parallel()
 	p := open(t, "v=1")
-	p.Embedded, p.Drawn = true, nil
-	assert.Empty(t, p.Field("produce").Text)
-	p.Drawn = &view.Timeline{}
-	assert.Equal(t, "1MiB/s", p.Field("produce").Text)
+	p.Embedded, p.Partition.Drawn = true, nil
+	assert.Empty(t, p.Partition.Field("produce").Text)
+	p.Partition.Drawn = &view.Timeline{}
+	assert.Equal(t, "1MiB/s", p.Partition.Field("produce").Text)
 }

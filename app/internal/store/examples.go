@@ -102,13 +102,7 @@ func (e Example) equals(input view.Pairs) bool {
 	return differences(input, openedExamples()[e].input) == nil
 }
 
-// ShowsExample reports whether the input equals an example.
-func (s *Store) ShowsExample(e Example) bool {
-	if s.ShowsPlan() {
-		return s.Plan.Equal(openedExamples()[e].plan)
-	}
-	return e.equals(inputOf(s.State))
-}
+func (t *PartitionTab) hasExample(e Example) bool { return e.equals(inputOf(t.State)) }
 
 // observationsOfExample returns the keys of what was measured of a topic, or happens to it, if a state is an example. They
 // cannot be true of the user's own topic. A restart has a field on the first screen, so it stays.
@@ -124,9 +118,9 @@ func observationsOfExample(state link.State) (keys []string) {
 
 // endedObservations returns the observations of an example that some entered values end, without values, and the keys of the
 // others. Any own setting ends them, but the throughput lasts until there is another measure of the topic's data.
-func (s *Store) endedObservations(entered view.Pairs) (ended view.Pairs, rest []string) {
-	hasSetting := s.Topic == nil && slices.ContainsFunc(entered, func(p view.Pair) bool { return IsSetting(p.Key) })
-	for _, key := range s.sample {
+func (t *PartitionTab) endedObservations(entered view.Pairs) (ended view.Pairs, rest []string) {
+	hasSetting := t.Topic == nil && slices.ContainsFunc(entered, func(p view.Pair) bool { return IsSetting(p.Key) })
+	for _, key := range t.sample {
 		if hasSetting && (sizeInScope[key] == "" || len(entered.Only(volumeKeys...)) > 0) {
 			ended = append(ended, view.Pair{Key: key})
 		} else {
@@ -137,10 +131,10 @@ func (s *Store) endedObservations(entered view.Pairs) (ended view.Pairs, rest []
 }
 
 // BeforePaste returns the state of the Partition tab that pasted files are applied to. They replace an unchanged example.
-func (s *Store) BeforePaste() link.State {
-	if slices.ContainsFunc(partitionExamples, s.ShowsExample) {
-		return link.State{Options: s.Options.Only(link.View, link.Service)}
+func (t *PartitionTab) BeforePaste() link.State {
+	if slices.ContainsFunc(partitionExamples, t.hasExample) {
+		return link.State{Options: t.Options.Only(link.View, link.Service)}
 	}
-	ended, _ := s.endedObservations(view.Pairs{{Key: PerTopic}})
-	return Applied(s.State, ended).With(link.Try, "")
+	ended, _ := t.endedObservations(view.Pairs{{Key: PerTopic}})
+	return Applied(t.State, ended).With(link.Try, "")
 }

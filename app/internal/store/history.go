@@ -6,22 +6,26 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
+// input is all that the user has entered, valid or not.
+type input struct {
+	tab       tab
+	plan      planInput
+	running   runningInput
+	partition partitionInput
+	listing   listing
+}
+
+func (s *Store) snapshot() input {
+	return input{s.tab, s.Plan.planInput, s.Running.runningInput, s.Partition.partitionInput, s.Handover.listing}
+}
+
 // history holds the inputs that undo and redo return to.
 type history struct {
 	past, future []input
-	key          string // the key of the last change, while further changes merge with it
+	gesture      string // of the last change, such as the field that is typed into; further changes with it are the same step
 }
 
 const maxUndo = 200
-
-// remember starts an undo step, unless the last change was to the same key.
-func (s *Store) remember(key string) {
-	h := &s.history
-	if key == "" || key != h.key {
-		h.past = append(h.past[max(0, len(h.past)-maxUndo+1):], s.input)
-	}
-	h.key, h.future = key, nil
-}
 
 // ForgetHistory makes the current input the first one.
 func (s *Store) ForgetHistory() { s.history = history{} }
@@ -34,47 +38,52 @@ func (s *Store) CanRedo() bool { return len(s.history.future) > 0 }
 func (s *Store) Undo() { s.travel(&s.history.past, &s.history.future) }
 func (s *Store) Redo() { s.travel(&s.history.future, &s.history.past) }
 
+// StepRunning is [Store.Undo] or [Store.Redo], unless that would leave the view of the running cluster.
+func (s *Store) StepRunning(back bool) {
+	from, to := &s.history.future, &s.history.past
+	if back {
+		from, to = to, from
+	}
+	if n := len(*from); n > 0 && (*from)[n-1].tab == runningTab {
+		s.travel(from, to)
+	}
+}
+
 func (s *Store) travel(from, to *[]input) {
 	if n := len(*from); n > 0 {
 		s.Keep()
 		then := (*from)[n-1]
-		*from, *to = (*from)[:n-1], append(*to, s.input)
-		s.history.key, s.Edited = "", true
-		if then.Plan != s.Plan {
-			s.unkept = true
-			s.Solved, s.Counts = nil, nil
-		}
-		if then.PlanID != s.PlanID && !s.follows(then.PlanID, then.Plan) {
-			delete(s.known, then.PlanID) // its entry has another version, which must stay
-		}
-		if then.PlanID != s.PlanID || len(then.Plan.Topics) != len(s.Plan.Topics) || view.IsChange(then.Plan) != view.IsChange(s.Plan) {
-			s.renumberRows()
-		}
-		s.replace(then.State)
-		s.input = then
+		*from, *to = (*from)[:n-1], append(*to, s.snapshot())
+		s.EndGesture()
+		s.Plan.restore(then.plan)
+		s.Partition.restore(then.partition)
+		s.tab, s.Running.runningInput, s.Handover.listing, s.Edited = then.tab, then.running, then.listing, true
 	}
 }
 
-// lastWithPlan returns the input with the latest version of an earlier plan.
-func (h *history) lastWithPlan(id string) (_ input, found bool) {
+// continues reports whether a change belongs to the undo step of the last one.
+func (h *history) continues(gesture string) bool { return gesture != "" && gesture == h.gesture }
+
+// planBeforeGesture returns the plan that undo would return to.
+func (h *history) planBeforeGesture() *view.Document { return h.past[len(h.past)-1].plan.Document }
+
+// lastWithPlan returns the latest version of an earlier plan.
+func (h *history) lastWithPlan(id string) (_ planInput, found bool) {
 	for _, then := range slices.Backward(h.past) {
-		if then.PlanID == id {
-			return then, true
+		if then.plan.ID == id {
+			return then.plan, true
 		}
 	}
-	return input{}, false
+	return planInput{}, false
 }
 
-// renamePlan gives the plan and its versions in the history another ID.
-func (s *Store) renamePlan(id string) {
-	for _, steps := range [][]input{s.history.past, s.history.future} {
+// changePlanID gives all versions of a plan another ID.
+func (h *history) changePlanID(from, to string) {
+	for _, steps := range [][]input{h.past, h.future} {
 		for i := range steps {
-			if steps[i].PlanID == s.PlanID {
-				steps[i].PlanID = id
+			if steps[i].plan.ID == from {
+				steps[i].plan.ID = to
 			}
 		}
 	}
-	address := s.Address()
-	s.PlanID = id
-	s.Edited = s.Edited || s.tooLong || s.Address() != address // the earlier ID may now be that of another tab's plan
 }

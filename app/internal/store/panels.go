@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// Backend runs requests and passes their responses to [Store.Receive].
+// Backend runs requests and passes their responses to [panels.Receive].
 type Backend interface {
 	// Send supersedes any earlier request with the same key. It may respond before it returns.
 	Send(view.Request)
@@ -48,78 +48,70 @@ type Result[T any] struct {
 	Progress int  // in percent; 0 unless the request takes long
 }
 
-// Request returns a request for the valid scenario, with the options that have the given keys.
-func (s *Store) Request(options ...string) view.Request {
-	if s.ShowsOneTopic() { // a service has its own defaults and rules
-		options = slices.Concat(options, link.InstanceKeys)
-	}
-	return view.Request{Settings: s.Valid, Options: s.Options.Only(slices.Concat(options, view.ClusterOptions, link.PasteKeys)...)}
-}
-
 // NewFilesID returns an ID for a new set of files in a request.
-func (s *Store) NewFilesID() int {
-	s.filesID++
-	return s.filesID
+func (p *panels) NewFilesID() int {
+	p.filesID++
+	return p.filesID
 }
 
 // nextFilesID returns an ID for another version of a set of files. The chosen brokers stay.
-func (s *Store) nextFilesID(earlier int) int {
-	id := s.NewFilesID()
-	if chosen := s.brokers[earlier]; chosen != nil {
-		s.brokers[id] = chosen
+func (p *panels) nextFilesID(earlier int) int {
+	id := p.NewFilesID()
+	if chosen := p.brokers[earlier]; chosen != nil {
+		p.brokers[id] = chosen
 	}
 	return id
 }
 
 // Use returns the latest data of a panel, and sends the request if it is new. Views call Use while
 // they render, in order of importance. A panel that a render does not use is canceled.
-func (s *Store) Use[T any](panel view.Panel[T], r view.Request) Result[T] {
-	e := want(s, panel, r)
+func (p *panels) Use[T any](panel view.Panel[T], r view.Request) Result[T] {
+	e := p.want(panel, r)
 	e.used = true
-	s.send(e)
+	p.send(e)
 	data, _ := e.data.(*T)
 	return Result[T]{data, e.pending || e.err != "", (e.progress + 9) / 10}
 }
 
-// BeforeRender calls a function when the response to a request of [Store.Use] arrives, which is up to a frame before it is rendered.
-func (s *Store) BeforeRender[T any](panel view.Panel[T], r view.Request, arrived func(*T)) {
-	e := want(s, panel, r)
+// BeforeRender calls a function when the response to a request of [panels.Use] arrives, which is up to a frame before it is rendered.
+func (p *panels) BeforeRender[T any](panel view.Panel[T], r view.Request, arrived func(*T)) {
+	e := p.want(panel, r)
 	e.early = func() { arrived(e.data.(*T)) }
 }
 
 // Ask sends a request and calls then with its response, unless a newer request supersedes it.
-func (s *Store) Ask[T any](panel view.Panel[T], r view.Request, then func(*T)) {
-	e := want(s, panel, r)
-	e.pending, e.then, s.stopped = true, func() { then(e.data.(*T)) }, false
-	s.send(e)
+func (p *panels) Ask[T any](panel view.Panel[T], r view.Request, then func(*T)) {
+	e := p.want(panel, r)
+	e.pending, e.then, p.stopped = true, func() { then(e.data.(*T)) }, false
+	p.send(e)
 }
 
 // IsAsking reports whether a panel's request is on its way.
-func (s *Store) IsAsking[T any](panel view.Panel[T]) bool { return s.entryOf(panel.Name, "").sent }
+func (p *panels) IsAsking[T any](panel view.Panel[T]) bool { return p.entryOf(panel.Name, "").sent }
 
-// Cancel abandons a panel's request before the next render would. [Store.Use] sends it again.
-func (s *Store) Cancel[T any](panel view.Panel[T]) { s.cancel(s.entryOf(panel.Name, "")) }
+// Cancel abandons a panel's request before the next render would. [panels.Use] sends it again.
+func (p *panels) Cancel[T any](panel view.Panel[T]) { p.cancel(p.entryOf(panel.Name, "")) }
 
 // entryOf returns the entry of a panel's item, or an empty one if nothing was requested.
-func (s *Store) entryOf(panel, item string) *entry {
-	return cmp.Or(s.entries[(&view.Request{Panel: panel, Item: item}).Key()], &entry{})
+func (p *panels) entryOf(panel, item string) *entry {
+	return cmp.Or(p.entries[(&view.Request{Panel: panel, Item: item}).Key()], &entry{})
 }
 
-func want[T any](s *Store, panel view.Panel[T], r view.Request) *entry {
+func (p *panels) want[T any](panel view.Panel[T], r view.Request) *entry {
 	r.Panel, r.Background, r.Batched, r.Quiet = panel.Name, panel.Background, panel.Batched, panel.Quiet
-	return s.entryFor(&r, func() any { return new(T) })
+	return p.entryFor(&r, func() any { return new(T) })
 }
 
-// entryFor returns the entry of a request, which is pending if that is new. It is apart from [want], of which the download has a copy for
+// entryFor returns the entry of a request, which is pending if that is new. It is apart from [panels.want], of which the download has a copy for
 // each panel.
-func (s *Store) entryFor(r *view.Request, newData func() any) *entry {
-	if chosen := s.brokers[r.FilesID]; len(chosen) > 0 {
+func (p *panels) entryFor(r *view.Request, newData func() any) *entry {
+	if chosen := p.brokers[r.FilesID]; len(chosen) > 0 {
 		r.Options = r.Options.With(view.RunningBrokers, link.Encode(chosen))
 	}
-	e := s.entries[r.Key()]
+	e := p.entries[r.Key()]
 	if e == nil {
 		e = &entry{newData: newData}
-		s.entries[r.Key()] = e
+		p.entries[r.Key()] = e
 	}
 	if !SameRequest(e.request, *r) {
 		if e.hidden {
@@ -136,34 +128,32 @@ func SameRequest(a, b view.Request) bool {
 	return a.Plan == b.Plan && reflect.DeepEqual(a, b)
 }
 
-func (s *Store) send(e *entry) {
-	if e.pending && !e.sent && !s.stopped {
+func (p *panels) send(e *entry) {
+	if e.pending && !e.sent && !p.stopped {
 		e.sent = true
-		s.backend.Send(e.request)
+		p.backend.Send(e.request)
 	}
 }
 
-func (s *Store) cancel(e *entry) {
+func (p *panels) cancel(e *entry) {
 	if e.sent {
 		e.sent, e.progress = false, 0
-		s.backend.Cancel(e.request)
+		p.backend.Cancel(e.request)
 	}
 }
 
-// EndRender cancels the requests of the panels that were not used since the last call. It also asks for what a plan
-// lacks of its cluster's files.
-func (s *Store) EndRender() {
-	s.followRunning()
-	for _, e := range s.entries {
+// cancelUnused cancels the requests of the panels that were not used since the last call.
+func (p *panels) cancelUnused() {
+	for _, e := range p.entries {
 		if e.hidden, e.used = !e.used, false; e.hidden && e.then == nil {
-			s.cancel(e)
+			p.cancel(e)
 		}
 	}
 }
 
 // Receive takes a response from the backend.
-func (s *Store) Receive(r view.Request, response view.Response) {
-	e := s.entries[r.Key()]
+func (p *panels) Receive(r view.Request, response view.Response) {
+	e := p.entries[r.Key()]
 	current := SameRequest(e.request, r)
 	if response.Progress > 0 {
 		if current && e.sent {
@@ -195,8 +185,8 @@ func (s *Store) Receive(r view.Request, response view.Response) {
 }
 
 // Busy reports whether a response is outstanding.
-func (s *Store) Busy() bool {
-	for _, e := range s.entries {
+func (p *panels) Busy() bool {
+	for _, e := range p.entries {
 		if e.sent {
 			return true
 		}
@@ -204,18 +194,18 @@ func (s *Store) Busy() bool {
 	return false
 }
 
-// Stop abandons all requests until the input changes or [Store.Resume] is called.
-func (s *Store) Stop() {
-	s.stopped = true
-	for _, e := range s.entries {
-		s.cancel(e)
+// Stop abandons all requests until the input changes or [panels.Resume] is called.
+func (p *panels) Stop() {
+	p.stopped = true
+	for _, e := range p.entries {
+		p.cancel(e)
 	}
 }
 
 // Resume sends stopped and failed requests again.
-func (s *Store) Resume() {
-	s.stopped = false
-	for _, e := range s.entries {
+func (p *panels) Resume() {
+	p.stopped = false
+	for _, e := range p.entries {
 		if e.err != "" {
 			e.pending, e.err = true, ""
 		}
@@ -223,13 +213,13 @@ func (s *Store) Resume() {
 }
 
 // Status reports long, stopped or failed work.
-func (s *Store) Status() []view.Notice {
-	if s.stopped {
+func (p *panels) Status() []view.Notice {
+	if p.stopped {
 		return []view.Notice{view.Noticef(view.Progress, "Stopped. The results are not up to date.").
 			With(view.Action{Label: "Simulate", Act: view.ActResume})}
 	}
-	for _, key := range slices.Sorted(maps.Keys(s.entries)) {
-		switch e := s.entries[key]; {
+	for _, key := range slices.Sorted(maps.Keys(p.entries)) {
+		switch e := p.entries[key]; {
 		case e.hidden && !e.used:
 		case e.err != "":
 			return []view.Notice{view.Noticef(view.Error, "The simulation failed: %s. Your input is unchanged.", e.err).
@@ -241,4 +231,31 @@ func (s *Store) Status() []view.Notice {
 		}
 	}
 	return nil
+}
+
+// Shown returns the data of a panel that the current render has already used. It sends no request.
+func (p *panels) Shown[T any](panel view.Panel[T]) Result[T] { return p.ShownItem(panel, "") }
+
+// ShownItem is [panels.Shown] for a request with an item.
+func (p *panels) ShownItem[T any](panel view.Panel[T], item string) Result[T] {
+	e := p.entryOf(panel.Name, item)
+	if !e.used {
+		return Result[T]{}
+	}
+	data, _ := e.data.(*T)
+	return Result[T]{Data: data, Stale: e.pending || e.err != ""}
+}
+
+// latest returns the last data of a panel, whatever request it belongs to, or nil.
+func (p *panels) latest[T any](panel view.Panel[T]) *T {
+	data, _ := p.entryOf(panel.Name, "").data.(*T)
+	return data
+}
+
+// answerAbout returns the data of a panel if that is about a version of a plan and a set of files, and nil otherwise. The plan may be nil.
+func (p *panels) answerAbout[T any](panel view.Panel[T], plan *view.Document, filesID int) *T {
+	if e := p.entryOf(panel.Name, ""); e.pending || e.err != "" || e.request.Plan != plan || e.request.FilesID != filesID {
+		return nil
+	}
+	return p.latest(panel)
 }

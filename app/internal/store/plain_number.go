@@ -70,7 +70,7 @@ func (s *Store) Typed(field, key, text string, shown ...string) string {
 			t.text, t.unit = cmp.Or(t.text, before), cmp.Or(t.unit, unitIn(key, before))
 		}
 		t.first = t.text
-		if key == PerTopic && view.IsFactor(t.text) && !strings.Contains(t.text, "%") && s.ShowsPlan() && view.HasToday(s.Plan) {
+		if key == PerTopic && view.IsFactor(t.text) && !strings.Contains(t.text, "%") && s.ShowsPlan() && view.HasToday(s.Plan.Document) {
 			t.unit = "x" //text:no
 		}
 	}
@@ -264,4 +264,31 @@ func unitIn(key, text string) string {
 func sizeOf(unit string) units.Bytes {
 	size, _ := units.ParseBytes("1" + unit)
 	return size
+}
+
+// TypedUsage is [Store.Typed] for the usage of today's fullest disk. A plain number over a size may be a size or a percentage, and gets
+// the fuller reading. disk is the size of that disk, or "" for the one in the plan.
+func (s *Store) TypedUsage(field, text, disk string, shown ...string) string {
+	asSize, asShare := s.Typed(field, view.UsedKey, text, shown...), Completed(view.UsedKey, text, "")
+	used, err := units.ParseBytes(asSize)
+	percent, _ := positiveNumber(text)
+	if err != nil || percent == 0 || percent > 100 {
+		return asSize
+	}
+	if percent < 1 { // a fraction
+		percent *= 100
+	}
+	if disk == "" && s.Plan.Document != nil {
+		disk = cmp.Or(s.Plan.Document.Baseline, s.Plan.Document).Cluster.Get("disk")
+	}
+	size, err := units.ParseBytes(disk)
+	if err != nil { // the disk is at least as large as what it held before
+		size, _ = units.ParseBytes(s.typing.first)
+	}
+	// A size somewhat above the disk's gets its error, because the user may be about to enter a larger disk.
+	const mostDisks = 3
+	if share := 100 * float64(used) / float64(size); size > 0 && (share < percent || share > 100*mostDisks) {
+		return asShare
+	}
+	return asSize
 }

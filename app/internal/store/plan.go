@@ -10,34 +10,66 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-// This file has the actions on a plan. Each changes only what it names. Rows and pairs are never changed in place, so the
-// undo history and the requests share them.
+// planInput is what undo restores of the Plan tab.
+type planInput struct {
+	Document    *view.Document // replaced by each change
+	ID          string         // stays while the plan is edited
+	notes       planNotes
+	filesID     int
+	requestedID int            // see [PlanTab.MarkFilesRequested]
+	saved       *view.Document // the version that was last opened or saved as a file
+	lookedAt    *view.Document // a version that gets no entry among the kept plans, as that of a link; may be nil
+}
 
-// ShowsPlan reports whether the view is the Plan tab.
-func (s *Store) ShowsPlan() bool { return s.tab == planTab }
+// PlanTab is the tab that plans a new cluster, or a change to a running one. Each of its actions changes only what it names. Rows and
+// pairs are never changed in place, so the undo history and the requests share them.
+type PlanTab struct {
+	store *common
+	planInput
 
-// PlanRequest returns the request for the panels of the Plan tab.
-func (s *Store) PlanRequest() view.Request {
-	r := view.Request{Plan: s.Plan, Files: s.Plan.Files, FilesID: s.planFilesID}
-	if r.FilesID != 0 && r.FilesID == s.requestedID {
+	// Solved are the fields of the plan that show the solution, with their texts. Counts are the partition counts that the
+	// answer assumes. The view sets both.
+	Solved, Counts view.Pairs
+	// RowsVersion changes whenever the plan's rows may have got other indexes.
+	RowsVersion int
+
+	leftID  string         // of the plan with files that was left for a new cluster
+	home    *view.Document // of an embedding page
+	shared  sharedPlan
+	tooLong bool // the plan's link was, when the address was last written
+
+	keeper
+	writer
+}
+
+func newPlanTab(store *common) *PlanTab {
+	t := &PlanTab{store: store, Document: new(NewPlan()), ID: newPlanID()}
+	t.notes.Example = link.Encode(fieldsOf(t.Document))
+	return t
+}
+
+// Request returns the request for the panels of the Plan tab.
+func (t *PlanTab) Request() view.Request {
+	r := view.Request{Plan: t.Document, Files: t.Document.Files, FilesID: t.filesID}
+	if r.FilesID != 0 && r.FilesID == t.requestedID {
 		r.Options = view.Pairs{{Key: view.RequestedOutput, Value: "true"}}
 	}
-	if len(r.Files) > 0 && !s.PlanIsOfExample() {
+	if len(r.Files) > 0 && !t.store.handover.PlanIsOfExample() {
 		r.Options = append(r.Options, presentTime())
 	}
-	if s.Plan.HasDate() || s.Plan.Cluster.Get(view.DayKey) != "" {
+	if t.Document.HasDate() || t.Document.Cluster.Get(view.DayKey) != "" {
 		r.Options = append(r.Options, PresentDay())
 	}
 	return r
 }
 
-// ShownPlan returns the answer that the current render has used, or an empty one. It is stale until it is whole.
-func (s *Store) ShownPlan() Result[view.Plan] {
-	shown := s.Shown(view.PlanPanel)
+// ShownAnswer returns the answer that the current render has used, or an empty one. It is stale until it is whole.
+func (t *PlanTab) ShownAnswer() Result[view.Plan] {
+	shown := t.store.Shown(view.PlanPanel)
 	if shown.Data == nil {
 		shown.Data = &view.Plan{}
 	}
-	if whole := s.Shown(view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
+	if whole := t.store.Shown(view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
 		return whole
 	}
 	shown.Stale = shown.Stale || shown.Data.LacksFixes
@@ -45,8 +77,8 @@ func (s *Store) ShownPlan() Result[view.Plan] {
 }
 
 // ShowsBalanced reports whether the answer on screen is for balanced replicas.
-func (s *Store) ShowsBalanced() bool {
-	return view.IsBalanced(*s.Plan) || s.ShownPlan().Data.LeadsBalanced
+func (t *PlanTab) ShowsBalanced() bool {
+	return view.IsBalanced(*t.Document) || t.ShownAnswer().Data.LeadsBalanced
 }
 
 // NewPlan returns the plan that the tab starts with. All of its values are on the first screen.
@@ -57,8 +89,8 @@ func NewPlan() view.Document {
 	}
 }
 
-// IsNewPlan reports whether the plan equals [NewPlan].
-func (s *Store) IsNewPlan() bool { return len(s.Plan.Topics) == 1 && s.Plan.Equal(NewPlan()) }
+// IsNew reports whether the plan equals [NewPlan].
+func (t *PlanTab) IsNew() bool { return len(t.Document.Topics) == 1 && t.Document.Equal(NewPlan()) }
 
 // addBlankRows gives a row to each side of a plan that has none.
 func addBlankRows(plan *view.Document) {
@@ -69,46 +101,61 @@ func addBlankRows(plan *view.Document) {
 	}
 }
 
-func (s *Store) setPlan(plan view.Document) {
+func (t *PlanTab) setDocument(plan view.Document) {
 	addBlankRows(&plan)
-	if plan.Question != s.Plan.Question || plan.ChosenRow() != s.Plan.ChosenRow() {
-		s.Solved = nil
+	if plan.Question != t.Document.Question || plan.ChosenRow() != t.Document.ChosenRow() {
+		t.Solved = nil
 	}
-	s.Plan, s.stopped = &plan, false
-	s.Counts = nil // until the next answer; they would replace a count that is typed meanwhile
-	s.Revision++
+	t.Document = &plan
+	t.Counts = nil // until the next answer; they would replace a count that is typed meanwhile
+	t.store.changed()
+}
+
+// restore returns to an earlier input.
+func (t *PlanTab) restore(then planInput) {
+	if then.Document != t.Document {
+		t.unkept = true
+		t.Solved, t.Counts = nil, nil
+	}
+	if then.ID != t.ID && !t.follows(then.ID, then.Document) {
+		delete(t.known, then.ID) // its entry has another version, which must stay
+	}
+	if then.ID != t.ID || len(then.Document.Topics) != len(t.Document.Topics) || view.IsChange(then.Document) != view.IsChange(t.Document) {
+		t.renumberRows()
+	}
+	t.planInput = then
 }
 
 // renumberRows forgets what refers to a row by its index.
-func (s *Store) renumberRows() {
-	s.Solved, s.Counts = nil, nil
-	s.RowsVersion++
+func (t *PlanTab) renumberRows() {
+	t.Solved, t.Counts = nil, nil
+	t.RowsVersion++
 }
 
-// editPlan changes a copy of the plan. Consecutive changes with the same gesture are one undo step, unless that is "".
-func (s *Store) editPlan(gesture string, edit func(*view.Document)) {
-	plan := *s.Plan
+// edit changes a copy of the plan. Consecutive changes with the same gesture are one undo step, unless that is "".
+func (t *PlanTab) edit(gesture string, apply func(*view.Document)) {
+	plan := *t.Document
 	plan.Topics = slices.Clone(plan.Topics)
-	edit(&plan)
-	updateChoice(&plan, s.Plan)
-	keepTotal(&plan, s.Plan)
-	withdrew := withdrawSteady(&plan, s.Plan) || s.notes.withdrewSteady && plan.Cluster.Get(view.SteadyKey) == ""
+	apply(&plan)
+	updateChoice(&plan, t.Document)
+	keepTotal(&plan, t.Document)
+	withdrew := withdrawSteady(&plan, t.Document) || t.notes.withdrewSteady && plan.Cluster.Get(view.SteadyKey) == ""
 	if gesture == "" { // a field is incomplete while the user types
-		dropIdleTimes(&plan, s.Plan)
+		dropIdleTimes(&plan, t.Document)
 	}
-	plan = plan.Dated(*s.Plan, PresentDay().Value)
+	plan = plan.Dated(*t.Document, PresentDay().Value)
 	addBlankRows(&plan)
-	if !plan.Equal(*s.Plan) {
-		s.remember(gesture)
-		s.setPlan(plan)
-		s.Edited, s.unkept, s.notes.LacksUnit = true, true, lacksUnit(&plan)
-		s.notes.withdrewSteady = withdrew
+	if !plan.Equal(*t.Document) {
+		t.store.remember(gesture)
+		t.setDocument(plan)
+		t.store.Edited, t.unkept, t.notes.LacksUnit = true, true, lacksUnit(&plan)
+		t.notes.withdrewSteady = withdrew
 	}
-	s.forgetTyped(gesture)
+	t.forgetTyped(gesture)
 }
 
 // LacksUnit reports whether the user has edited the plan, and it has a value that [UnitProblem] refuses.
-func (s *Store) LacksUnit() bool { return s.notes.LacksUnit }
+func (t *PlanTab) LacksUnit() bool { return t.notes.LacksUnit }
 
 func lacksUnit(plan *view.Document) bool {
 	isRefused := func(p view.Pair) bool { return UnitProblem(p.Key, p.Value) != "" }
@@ -117,15 +164,15 @@ func lacksUnit(plan *view.Document) bool {
 }
 
 // SetFields enters texts into fields of the Plan tab. Empty text clears a field.
-func (s *Store) SetFields(gesture string, fields ...view.Pair) {
-	s.editPlan(gesture, func(plan *view.Document) { s.setFields(plan, fields) })
+func (t *PlanTab) SetFields(gesture string, fields ...view.Pair) {
+	t.edit(gesture, func(plan *view.Document) { t.setFields(plan, fields) })
 }
 
-func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
+func (t *PlanTab) setFields(plan *view.Document, fields view.Pairs) {
 	change := columnsOf(plan)
 	for _, f := range fields {
 		switch row, key := view.ParseField(f.Key); {
-		case s.IsLocked(SettingOfField(key)) || row >= len(plan.Topics):
+		case t.store.IsLocked(SettingOfField(key)) || row >= len(plan.Topics):
 		case change != nil:
 			change.set(f.Key, f.Value)
 		case row < 0:
@@ -137,37 +184,37 @@ func (s *Store) setFields(plan *view.Document, fields view.Pairs) {
 }
 
 // Enter takes the text that is typed into a field. Typing over the solution asks whether that value fits.
-func (s *Store) Enter(field, text string) {
-	s.editPlan(field, func(plan *view.Document) {
+func (t *PlanTab) Enter(field, text string) {
+	t.edit(field, func(plan *view.Document) {
 		isPremise := plan.Question == "disk" && field != "disk" && field != "storage" // such as the size limit that the storage is for
-		if s.IsSolved(field) && !isPremise {
+		if t.IsSolved(field) && !isPremise {
 			plan.Question = view.Fit
 		}
-		s.enter(plan, field, text)
+		t.enter(plan, field, text)
 		if field == link.Survive && text == "rack" && lacksRacks(plan) {
 			const usualRacks = 3
-			s.setFields(plan, view.Pairs{{Key: view.TodayField(link.Racks), Value: strconv.Itoa(min(usualRacks, max(s.hardware().brokers, 2)))}})
+			t.setFields(plan, view.Pairs{{Key: view.TodayField(link.Racks), Value: strconv.Itoa(min(usualRacks, max(t.hardware().brokers, 2)))}})
 		}
 	})
 }
 
-func (s *Store) enter(plan *view.Document, field, text string) {
+func (t *PlanTab) enter(plan *view.Document, field, text string) {
 	row, key := view.ParseField(field)
 	switch isChange := view.IsChange(plan); {
 	case !isChange && isMeasured(plan, field, text):
 		text = ""
-	case !isChange || s.IsLocked(key) || row >= len(view.TopicsOf(plan)):
+	case !isChange || t.store.IsLocked(key) || row >= len(view.TopicsOf(plan)):
 	case key == view.NameKey:
 		// Rows are matched by name, and a half-typed name may be that of another topic. So each key starts from the first name.
-		if s.history.key == field {
-			first := s.history.past[len(s.history.past)-1].Plan
+		if t.store.history.continues(field) {
+			first := t.store.history.planBeforeGesture()
 			plan.Topics, plan.Baseline = slices.Clone(first.Topics), first.Baseline
 		}
 	case strings.TrimSpace(text) == "" && !view.IsTodayField(field) && !view.IsGoal(key):
 		columnsOf(plan).setTry(row, key, "")
 		return
 	}
-	s.setFields(plan, view.Pairs{{Key: field, Value: text}})
+	t.setFields(plan, view.Pairs{{Key: field, Value: text}})
 }
 
 // isMeasured reports whether a text restores the value that the files show for a field, so that it is a measurement again.
@@ -190,41 +237,43 @@ func lacksRacks(plan *view.Document) bool {
 }
 
 // IsSolved reports whether a field shows the solution, in place of what was entered.
-func (s *Store) IsSolved(field string) bool {
+func (t *PlanTab) IsSolved(field string) bool {
 	if view.IsTodayField(field) {
 		return false
 	}
 	if row, key := view.ParseField(field); row >= 0 {
-		return s.Solved.Get(view.RowField(row, SettingOfField(key))) != ""
+		return t.Solved.Get(view.RowField(row, SettingOfField(key))) != ""
 	}
-	return field == s.Plan.Question || s.Solved.Get(field) != ""
+	return field == t.Document.Question || t.Solved.Get(field) != ""
 }
 
 // SolveFor selects a question, and sets some fields in the same undo step.
-func (s *Store) SolveFor(question string, fields ...view.Pair) {
-	s.editPlan("", func(plan *view.Document) {
+func (t *PlanTab) SolveFor(question string, fields ...view.Pair) {
+	t.edit("", func(plan *view.Document) {
 		plan.Question = question
-		s.setFields(plan, fields)
+		t.setFields(plan, fields)
 	})
 }
 
 // UseSolution enters the solution into its fields, together with some others. No other action does.
-func (s *Store) UseSolution(others ...view.Pair) { s.SetFields("", slices.Concat(s.Solved, others)...) }
+func (t *PlanTab) UseSolution(others ...view.Pair) {
+	t.SetFields("", slices.Concat(t.Solved, others)...)
+}
 
 // UsesSolution reports whether the fields already have the solution.
-func (s *Store) UsesSolution() bool {
-	return !slices.ContainsFunc(s.Solved, func(solved view.Pair) bool {
+func (t *PlanTab) UsesSolution() bool {
+	return !slices.ContainsFunc(t.Solved, func(solved view.Pair) bool {
 		row, key := view.ParseField(solved.Key)
 		if row == view.ClusterRow {
-			return cmp.Or(s.Plan.Cluster.Get(key), s.Plan.Today.Get(key)) != solved.Value
+			return cmp.Or(t.Document.Cluster.Get(key), t.Document.Today.Get(key)) != solved.Value
 		}
-		return row < len(s.Plan.Topics) && ValuesOf(s.Plan.Topics[row]).Get(key) != solved.Value
+		return row < len(t.Document.Topics) && ValuesOf(t.Document.Topics[row]).Get(key) != solved.Value
 	})
 }
 
 // AddTopic adds a topic with the partition count and the replication factor of the last one, or with the usual replicas in a change.
 // It has no throughput, because only the user knows that.
-func (s *Store) AddTopic() { s.editPlan("", addTopic) }
+func (t *PlanTab) AddTopic() { t.edit("", addTopic) }
 
 func addTopic(plan *view.Document) {
 	if c := columnsOf(plan); c != nil {
@@ -243,9 +292,21 @@ func unusedName(rows []view.Row) (name string) {
 }
 
 // RemoveTopic removes a row of the table.
-func (s *Store) RemoveTopic(row int) {
-	if row < len(s.Plan.Topics) {
-		s.editPlan("", func(plan *view.Document) { plan.Topics = slices.Delete(plan.Topics, row, row+1) })
-		s.renumberRows()
+func (t *PlanTab) RemoveTopic(row int) {
+	if row < len(t.Document.Topics) {
+		t.edit("", func(plan *view.Document) { plan.Topics = slices.Delete(plan.Topics, row, row+1) })
+		t.renumberRows()
 	}
 }
+
+// UnusedKey returns the setting whose value the plan's question ignores, or "".
+func (t *PlanTab) UnusedKey() string {
+	return map[string]string{"disk": "disk", "brokers": "brokers", "retention": "retention.ms"}[t.Document.Question]
+}
+
+func (t *PlanTab) rowNamed(name string) int {
+	return slices.IndexFunc(t.Document.Topics, func(r view.Row) bool { return r.Label() == name })
+}
+
+// MarkFilesRequested notes that the export has asked for the latest files of the open plan, so they are meant to replace earlier output.
+func (t *PlanTab) MarkFilesRequested() { t.requestedID = t.filesID }

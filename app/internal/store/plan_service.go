@@ -11,56 +11,49 @@ import (
 
 // This file moves a plan to a service. Values of an example adapt to the service, so that it does not fail for what nobody has chosen.
 
-// RunOn selects a service and one of its plans, or [view.AllServices]. Both may be empty. The question changes only if the
-// service cannot answer it, or if the size that it was about has no meaning there. The untouched example of another service is replaced.
-func (s *Store) RunOn(service, servicePlan string) {
-	if service == provider.Services()[0].ID { // self-managed Kafka
-		service = ""
-	}
-	if !s.ShowsPlan() {
-		s.runPartitionOn(service, servicePlan)
+// runOn is [Store.RunOn] for the plan. The question changes only if the service cannot answer it, or if the size that it was about has
+// no meaning there. The untouched example of another service is replaced.
+func (t *PlanTab) runOn(service, servicePlan string) {
+	before := t.Document.Cluster.Get(link.Service)
+	if before == "" || before == service || t.store.Embedded || t.notes.Aside != "" || !sameValues(t.Document, exampleOn(before, t.Document.Cluster.Get(link.Plan))) {
+		t.moveTo(service, servicePlan)
 		return
 	}
-	before := s.Plan.Cluster.Get(link.Service)
-	if before == "" || before == service || s.Embedded || s.notes.Aside != "" || !sameValues(s.Plan, exampleOn(before, s.Plan.Cluster.Get(link.Plan))) {
-		s.moveTo(service, servicePlan)
-		return
-	}
-	s.editPlan("", func(plan *view.Document) { *plan = *exampleOn(service, servicePlan) })
-	s.notes.Example = link.Encode(fieldsOf(s.Plan))
-	s.renumberRows()
+	t.edit("", func(plan *view.Document) { *plan = *exampleOn(service, servicePlan) })
+	t.notes.Example = link.Encode(fieldsOf(t.Document))
+	t.renumberRows()
 }
 
 // exampleOn returns the example of a service. Unless that has its own, it is the new plan with a topic that the smallest instance accepts.
 func exampleOn(service, servicePlan string) *view.Document {
-	s := New(nil)
+	t := New(nil).Plan
 	own := slices.IndexFunc(PlanExamples, func(e Example) bool { return openedExamples()[e].plan.Cluster.Get(link.Service) == service })
 	if service != "" && own >= 0 {
-		s.setPlan(openedExamples()[PlanExamples[own]].plan)
+		t.setDocument(openedExamples()[PlanExamples[own]].plan)
 	}
-	s.moveTo(service, servicePlan)
+	t.moveTo(service, servicePlan)
 	if service != "" && own < 0 {
-		s.SetFields("", view.Pair{Key: view.RowField(0, PerTopic), Value: "400kB/s"}, view.Pair{Key: view.RowField(0, "retention.ms"), Value: "1d"}) //text:no
+		t.SetFields("", view.Pair{Key: view.RowField(0, PerTopic), Value: "400kB/s"}, view.Pair{Key: view.RowField(0, "retention.ms"), Value: "1d"}) //text:no
 	}
-	return s.Plan
+	return t.Document
 }
 
-func (s *Store) moveTo(service, servicePlan string) {
+func (t *PlanTab) moveTo(service, servicePlan string) {
 	var aside, asideToday string
-	s.editPlan("", func(plan *view.Document) {
-		aside, asideToday = s.runPlanOn(plan, service, servicePlan)
+	t.edit("", func(plan *view.Document) {
+		aside, asideToday = t.switchService(plan, service, servicePlan)
 		instance := view.InstanceOf(plan.Cluster.Only(link.Service, link.Plan))
-		before, scope := view.InstanceOf(s.Plan.Cluster).Limits().Scope, instance.Limits().Scope
+		before, scope := view.InstanceOf(t.Document.Cluster).Limits().Scope, instance.Limits().Scope
 		// An example's scheduled changes add a log directory, but a managed broker has only one disk.
-		dropsSteps := isSample(s.Plan) && plan.Cluster.Get(link.ClusterSteps) != "" && !instance.Service.Fills
+		dropsSteps := isSample(t.Document) && plan.Cluster.Get(link.ClusterSteps) != "" && !instance.Service.Fills
 		// The figures of a dashboard are those of the selected service, be it a disk or the instance.
 		today := plan.Baseline
 		isMeasured := today != nil && scope != provider.ReservedStorage && (view.TopicsOf(today) == nil || len(today.Cluster.Only(view.UsedKey, view.DiskGrowth)) > 0)
 		if service != view.AllServices && !isMeasured && (scope != provider.BrokerStorage || dropsSteps) {
-			plan.Cluster = plan.Cluster.Without(s.sampleHardware()...)
+			plan.Cluster = plan.Cluster.Without(t.sampleHardware()...)
 		}
-		if isSample(s.Plan) {
-			s.raiseReplication(plan, instance.Service)
+		if isSample(t.Document) {
+			t.raiseReplication(plan, instance.Service)
 		}
 		changesScope := scope != before && !isMeasured && (isOfInstance(before) || isOfInstance(scope))
 		hasOtherStorage := service != view.AllServices && (changesScope || dropsSteps)
@@ -74,11 +67,11 @@ func (s *Store) moveTo(service, servicePlan string) {
 			}
 		}
 	})
-	s.notes.Aside, s.notes.AsideToday = aside, asideToday
+	t.notes.Aside, t.notes.AsideToday = aside, asideToday
 }
 
 // raiseReplication gives each topic at least the replication factor that all plans of a service require.
-func (s *Store) raiseReplication(plan *view.Document, service *provider.Service) {
+func (t *PlanTab) raiseReplication(plan *view.Document, service *provider.Service) {
 	const key = "replication.factor"
 	rule, exists := service.RuleOf(key)
 	if !exists || len(rule.Plans) > 0 {
@@ -92,7 +85,7 @@ func (s *Store) raiseReplication(plan *view.Document, service *provider.Service)
 	}
 	for i, row := range plan.Topics {
 		if factor, _ := strconv.Atoi(row.Settings.Get(key)); factor < least {
-			s.setFields(plan, view.Pairs{{Key: view.RowField(i, key), Value: strconv.Itoa(least)}})
+			t.setFields(plan, view.Pairs{{Key: view.RowField(i, key), Value: strconv.Itoa(least)}})
 		}
 	}
 }
@@ -102,11 +95,11 @@ func isOfInstance(scope provider.StorageScope) bool {
 }
 
 // sampleHardware returns the keys of the brokers and their disks that nobody has entered, because an example or the new plan has them.
-func (s *Store) sampleHardware() []string {
+func (t *PlanTab) sampleHardware() []string {
 	switch {
-	case isSample(s.Plan):
+	case isSample(t.Document):
 		return []string{"brokers", link.Racks, view.LogDirs, "disk", link.Survive, link.ClusterSteps}
-	case slices.Equal(s.Plan.Cluster.Only("brokers"), NewPlan().Cluster.Only("brokers")):
+	case slices.Equal(t.Document.Cluster.Only("brokers"), NewPlan().Cluster.Only("brokers")):
 		return []string{"brokers"}
 	}
 	return nil
@@ -131,4 +124,19 @@ func Questions(cluster view.Pairs) []string {
 		return []string{"disk", "retention", "retention.bytes", "throughput", view.Fit}
 	}
 	return []string{"disk", "brokers", "retention", "retention.bytes", "throughput", view.Fit}
+}
+
+// switchService moves a new version of the open plan to a service, and returns what is then set aside. Today's typed cluster follows, if
+// it has run on the same service as its change.
+func (t *PlanTab) switchService(plan *view.Document, service, servicePlan string) (aside, asideToday string) {
+	move := func(cluster *view.Pairs, waiting string) string {
+		switched, now := setAside(link.Decode(waiting)).switchService(*cluster, service, servicePlan)
+		*cluster = switched
+		return link.Encode(view.Pairs(now))
+	}
+	asideToday = t.notes.AsideToday
+	if plan.Baseline != nil && plan.Baseline.Cluster.Get(link.Service) == plan.Cluster.Get(link.Service) {
+		asideToday = move(&columnsOf(plan).baseline().Cluster, asideToday)
+	}
+	return move(&plan.Cluster, t.notes.Aside), asideToday
 }

@@ -2,12 +2,19 @@ package store
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// Running is the input about a running cluster. No part of it enters a link or the browser's storage.
-type Running struct {
+// RunningTab is the tab that reads the files of a running cluster. No part of its input enters a link or the browser's storage.
+type RunningTab struct {
+	store *common
+	runningInput
+}
+
+// runningInput is what undo restores of that tab.
+type runningInput struct {
 	Files     []view.File // the one without a name is the text of the field
 	FilesID   int
 	ID        int // stays while the files are changed
@@ -24,31 +31,28 @@ type Running struct {
 	refused []string // why that plan cannot use the files
 }
 
-// ShowsRunning reports whether the view is that of a running cluster.
-func (s *Store) ShowsRunning() bool { return s.tab == runningTab }
-
-// OpenRunning replaces the running cluster, in one undo step. Without files, it closes it.
-func (s *Store) OpenRunning(files []view.File) {
+// Open replaces the running cluster, in one undo step. Without files, it closes it.
+func (t *RunningTab) Open(files []view.File) {
 	files, _ = joined(nil, files)
-	r := s.newRunning(files)
+	r := t.newCluster(files)
 	r.Added = len(files) > 0
-	s.changeRunning("", r)
+	t.change("", r)
 }
 
-func (s *Store) newRunning(files []view.File) Running {
-	id := s.NewFilesID()
-	return Running{Files: files, FilesID: id, ID: id}
+func (t *RunningTab) newCluster(files []view.File) runningInput {
+	id := t.store.NewFilesID()
+	return runningInput{Files: files, FilesID: id, ID: id}
 }
 
-// AddToRunning adds files to the running cluster, and so to its plan. They replace the example, and any file that was refused.
-func (s *Store) AddToRunning(files []view.File) {
-	s.addTo(slices.DeleteFunc(slices.Clone(s.Running.Files), s.isRefused), files)
+// Add adds files to the running cluster, and so to its plan. They replace the example, and any file that was refused.
+func (t *RunningTab) Add(files []view.File) {
+	t.addTo(slices.DeleteFunc(slices.Clone(t.Files), t.isRefused), files)
 }
 
 // isRefused reports whether the answer for the current files has understood nothing in one of them, such as an archive.
-func (s *Store) isRefused(f view.File) bool {
+func (t *RunningTab) isRefused(f view.File) bool {
 	for _, panel := range []view.Panel[view.Running]{view.SizesPanel, view.RunningPanel} {
-		if answer := answerAbout(s, panel, nil, s.Running.FilesID); answer != nil && f.Name != "" {
+		if answer := t.store.answerAbout(panel, nil, t.FilesID); answer != nil && f.Name != "" {
 			own := slices.DeleteFunc(slices.Clone(answer.Outputs), func(o view.Output) bool { return o.File != f.Name })
 			return len(own) == 1 && own[0].State == view.OutputSkipped && own[0].FirstLine == 0
 		}
@@ -56,56 +60,56 @@ func (s *Store) isRefused(f view.File) bool {
 	return false
 }
 
-func (s *Store) addTo(earlier, files []view.File) {
-	if s.Running.Example || len(earlier) == 0 {
-		s.OpenRunning(files)
+func (t *RunningTab) addTo(earlier, files []view.File) {
+	if t.Example || len(earlier) == 0 {
+		t.Open(files)
 		return
 	}
-	s.joinRunning(earlier, files)
+	t.join(earlier, files)
 }
 
-func (s *Store) joinRunning(earlier, files []view.File) {
+func (t *RunningTab) join(earlier, files []view.File) {
 	all, replaced := joined(earlier, files)
-	s.changeRunning("", s.Running.withAdded(all, s.nextFilesID(s.Running.FilesID), replaced))
+	t.change("", t.withAdded(all, t.store.nextFilesID(t.FilesID), replaced))
 }
 
 // SetBroker says which broker the outputs with a [view.Output.Key] are from. "" takes that back.
-func (s *Store) SetBroker(key, broker string) {
-	s.changeFiles("", s.Running.Files)
-	s.brokers[s.Running.FilesID] = s.brokers[s.Running.FilesID].With(key, broker)
+func (t *RunningTab) SetBroker(key, broker string) {
+	t.changeFiles("", t.Files)
+	t.store.brokers[t.FilesID] = t.store.brokers[t.FilesID].With(key, broker)
 }
 
 // KeepBrokersOf forgets the chosen brokers of any other outputs. A new paste could otherwise inherit that of a deleted one.
-func (s *Store) KeepBrokersOf(outputs []view.Output) {
-	id := s.Running.FilesID
-	s.brokers[id] = slices.DeleteFunc(slices.Clone(s.brokers[id]), func(p view.Pair) bool {
+func (t *RunningTab) KeepBrokersOf(outputs []view.Output) {
+	id := t.FilesID
+	t.store.brokers[id] = slices.DeleteFunc(slices.Clone(t.store.brokers[id]), func(p view.Pair) bool {
 		return !slices.ContainsFunc(outputs, func(o view.Output) bool { return o.Key == p.Key })
 	})
 }
 
-// ChosenBroker returns what [Store.SetBroker] has set for a key, or "".
-func (s *Store) ChosenBroker(key string) string { return s.brokers[s.Running.FilesID].Get(key) }
+// ChosenBroker returns what [RunningTab.SetBroker] has set for a key, or "".
+func (t *RunningTab) ChosenBroker(key string) string { return t.store.brokers[t.FilesID].Get(key) }
 
-// RemoveFromRunning removes the file with a name.
-func (s *Store) RemoveFromRunning(name string) {
-	s.changeFiles("", withData(s.Running.Files, name, nil))
+// Remove removes the file with a name.
+func (t *RunningTab) Remove(name string) {
+	t.changeFiles("", withData(t.Files, name, nil))
 }
 
 // changeFiles edits the files of the running cluster. Nothing of it remains without a file, and nothing of the example.
-func (s *Store) changeFiles(gesture string, files []view.File) {
-	r := s.Running.withFiles(files, s.nextFilesID(s.Running.FilesID))
+func (t *RunningTab) changeFiles(gesture string, files []view.File) {
+	r := t.withFiles(files, t.store.nextFilesID(t.FilesID))
 	if len(files) == 0 || r.Example {
-		r = s.newRunning(files)
+		r = t.newCluster(files)
 	}
-	s.changeRunning(gesture, r)
+	t.change(gesture, r)
 }
 
-func (r Running) withFiles(files []view.File, id int) Running {
+func (r runningInput) withFiles(files []view.File, id int) runningInput {
 	r.Files, r.FilesID, r.Added, r.Replaced, r.Forgotten, r.refused = files, id, false, nil, false, nil
 	return r
 }
 
-func (r Running) withAdded(all []view.File, id int, replaced []string) Running {
+func (r runningInput) withAdded(all []view.File, id int, replaced []string) runningInput {
 	if r = r.withFiles(all, id); len(all) == 1 && replaced != nil { // such as a snapshot of another cluster
 		r.ID = id
 	}
@@ -115,30 +119,65 @@ func (r Running) withAdded(all []view.File, id int, replaced []string) Running {
 
 // SetWhatIfs sets what-ifs of the running cluster. An empty value unsets its key. Consecutive changes with the same gesture
 // are one undo step, unless that is "".
-func (s *Store) SetWhatIfs(gesture string, pairs ...view.Pair) {
-	r := s.Running
+func (t *RunningTab) SetWhatIfs(gesture string, pairs ...view.Pair) {
+	r := t.runningInput
 	r.Settings = view.WithChanges(r.Settings, pairs)
-	s.changeRunning(gesture, r)
+	t.change(gesture, r)
 }
 
-func (s *Store) changeRunning(gesture string, r Running) {
-	s.remember(gesture)
-	address := s.RunningAddress()
-	s.Running, s.stopped, s.LinkProblems = r, false, nil
-	s.Edited = s.Edited || address != s.RunningAddress()
-	s.Revision++
+func (t *RunningTab) change(gesture string, r runningInput) {
+	t.store.remember(gesture)
+	address := t.Address()
+	t.runningInput, t.store.LinkProblems = r, nil
+	t.store.Edited = t.store.Edited || address != t.Address()
+	t.store.changed()
 }
 
-// RunningRequest returns a request about the running cluster.
-func (s *Store) RunningRequest(options ...view.Pair) view.Request {
-	r := &s.Running
-	if !r.Example {
+// Request returns a request about the running cluster.
+func (t *RunningTab) Request(options ...view.Pair) view.Request {
+	if !t.Example {
 		options = append(options, presentTime())
 	}
-	return view.Request{Settings: r.Settings, Options: options, Files: r.Files, FilesID: r.FilesID}
+	return view.Request{Settings: t.Settings, Options: options, Files: t.Files, FilesID: t.FilesID}
 }
 
-// FreeRequest is [Store.RunningRequest] with the space to free.
-func (s *Store) FreeRequest(options ...view.Pair) view.Request {
-	return s.RunningRequest(append(options, view.Pair{Key: view.RunningDir, Value: s.Running.Dir}, view.Pair{Key: view.RunningFree, Value: s.Running.Free})...)
+// FreeRequest is [RunningTab.Request] with the space to free.
+func (t *RunningTab) FreeRequest(options ...view.Pair) view.Request {
+	return t.Request(append(options, view.Pair{Key: view.RunningDir, Value: t.Dir}, view.Pair{Key: view.RunningFree, Value: t.Free})...)
+}
+
+// ExampleCluster is the fragment of the example of a running cluster.
+const ExampleCluster = "v=1&view=" + view.RunningView //text:no
+
+// The fragments of a running cluster without files, and with the user's own.
+const noCluster, ownCluster = ExampleCluster + "&" + ownFiles + "=none", ExampleCluster + "&" + ownFiles + "=own" //text:no
+
+// Address returns the fragment that leads back to the running cluster.
+func (t *RunningTab) Address() string {
+	switch {
+	case t.Example:
+		return ExampleCluster
+	case len(t.Files) == 0:
+		return noCluster
+	}
+	return ownCluster
+}
+
+// ScannedAddress returns the fragment that opens a topic of the running cluster. rank counts from the largest topic.
+func (t *RunningTab) ScannedAddress(rank int) string {
+	return t.Address() + "&" + openedRank + "=" + strconv.Itoa(rank)
+}
+
+// followAddress opens or closes the example, as an address asks. The user's own files stay open.
+func (t *RunningTab) followAddress(address string) {
+	switch now := t.Address(); {
+	case address == ExampleCluster && now == noCluster:
+		t.runningInput = t.newCluster([]view.File{view.ExampleSnapshot()})
+		t.Example = true
+	case address == noCluster && now == ExampleCluster:
+		t.runningInput = t.newCluster(nil)
+	case address == ownCluster && t.FilesID == 0: // the page was loaded anew
+		t.runningInput = t.newCluster(nil)
+		t.Forgotten = true
+	}
 }

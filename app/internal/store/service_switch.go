@@ -62,37 +62,22 @@ func (aside setAside) with(service string, options view.Pairs) setAside {
 	return aside
 }
 
-// runPartitionOn is [Store.RunOn] for the Partition tab. A service that sells reserved storage has no disks, so their size waits too.
-func (s *Store) runPartitionOn(service, servicePlan string) {
+// runOn is [Store.RunOn] for the Partition tab. A service that sells reserved storage has no disks, so their size waits too.
+func (t *PartitionTab) runOn(service, servicePlan string) {
 	const disk = "disk"
-	state, aside := s.State, s.aside
-	state.Options, aside = aside.switchService(s.Options, service, servicePlan)
-	state = state.With(link.Try, link.Encode(withoutInstanceOptions(s.Tried())))
+	state, aside := t.State, t.aside
+	state.Options, aside = aside.switchService(t.Options, service, servicePlan)
+	state = state.With(link.Try, link.Encode(withoutInstanceOptions(t.Tried())))
 	hasDisks := func(options view.Pairs) bool { return view.ServiceOf(options).Scope != view.ReservedStorage }
-	switch had, has := hasDisks(s.Options), hasDisks(state.Options); {
+	switch had, has := hasDisks(t.Options), hasDisks(state.Options); {
 	case had && !has:
-		state, aside = with(state, disk, ""), setAside(view.Pairs(aside).With(disk, s.Text(disk)))
-	case !had && has && s.Text(disk) == "":
+		state, aside = with(state, disk, ""), setAside(view.Pairs(aside).With(disk, t.text(disk)))
+	case !had && has && t.text(disk) == "":
 		state = with(state, disk, view.Pairs(aside).Get(disk))
 	}
-	if s.differsFrom(state) {
-		s.remember("")
-		s.State, s.aside, s.Edited = s.followingPlan(state), aside, true
-		s.validate()
+	if t.differsFrom(state) {
+		t.store.remember("")
+		t.State, t.aside, t.store.Edited = t.store.handover.followingPlan(state), aside, true
+		t.validate()
 	}
-}
-
-// runPlanOn moves a new version of the open plan to a service, and returns what is then set aside. Today's typed cluster follows, if
-// it has run on the same service as its change.
-func (s *Store) runPlanOn(plan *view.Document, service, servicePlan string) (aside, asideToday string) {
-	move := func(cluster *view.Pairs, waiting string) string {
-		switched, now := setAside(link.Decode(waiting)).switchService(*cluster, service, servicePlan)
-		*cluster = switched
-		return link.Encode(view.Pairs(now))
-	}
-	asideToday = s.notes.AsideToday
-	if plan.Baseline != nil && plan.Baseline.Cluster.Get(link.Service) == plan.Cluster.Get(link.Service) {
-		asideToday = move(&columnsOf(plan).baseline().Cluster, asideToday)
-	}
-	return move(&plan.Cluster, s.notes.Aside), asideToday
 }

@@ -39,10 +39,10 @@ func TestInvalidValueKeepsItsLastValidOne(t *testing.T) {
 	s.EndGesture()
 	s.Set("retention.ms", "1dx")
 	s.Set("partitions", "3")
-	assert.Equal(t, "1d", s.Valid.Get("retention.ms"))
-	assert.Equal(t, "3", s.Valid.Get("partitions"))
-	assert.Equal(t, "1dx", s.Field("retention.ms").Text)
-	assert.NotEmpty(t, s.Field("retention.ms").Problem)
+	assert.Equal(t, "1d", s.Partition.Valid.Get("retention.ms"))
+	assert.Equal(t, "3", s.Partition.Valid.Get("partitions"))
+	assert.Equal(t, "1dx", s.Partition.Field("retention.ms").Text)
+	assert.NotEmpty(t, s.Partition.Field("retention.ms").Problem)
 }
 
 func TestHalfTypedValueIsNoFallback(t *testing.T) {
@@ -51,7 +51,7 @@ func TestHalfTypedValueIsNoFallback(t *testing.T) {
 	s.Open("disk=500GB")
 	s.Set("disk", "2")
 	s.Set("disk", "2X")
-	assert.Equal(t, "500GB", s.Valid.Get("disk"))
+	assert.Equal(t, "500GB", s.Partition.Valid.Get("disk"))
 }
 
 func TestConflictingBrokerCountIsIgnored(t *testing.T) {
@@ -59,7 +59,7 @@ func TestConflictingBrokerCountIsIgnored(t *testing.T) {
 	s := New(nil)
 	s.Open("replication.factor=3&brokers=4")
 	s.Set("replication.factor", "5")
-	assert.Equal(t, "5", s.Valid.Get("replication.factor"))
+	assert.Equal(t, "5", s.Partition.Valid.Get("replication.factor"))
 	assert.Contains(t, s.Notices()[0].Text.String(), "ignores this setting")
 }
 
@@ -97,9 +97,9 @@ func TestConvertThroughput(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
 	s.Open("produce=2MiB/s&partitions=4")
-	s.ConvertThroughput(PerTopic)
+	s.Partition.ConvertThroughput(PerTopic)
 	assert.Equal(t, "8MiB/s", s.Text(PerTopic))
-	s.ConvertThroughput(PerPartition)
+	s.Partition.ConvertThroughput(PerPartition)
 	assert.Equal(t, "2MiB/s", s.Text(PerPartition))
 	assert.Empty(t, s.Text(PerTopic))
 }
@@ -108,7 +108,7 @@ func TestEverySettingHasAFieldAndHelp(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
 	for _, row := range core.Settings() {
-		assert.NotEmpty(t, s.Field(row.Key).Label, row.Key)
+		assert.NotEmpty(t, s.Partition.Field(row.Key).Label, row.Key)
 		assert.NotEmpty(t, view.HelpFor(row.Key).Text, row.Key)
 	}
 }
@@ -117,7 +117,7 @@ func TestPanelKeepsItsDataUntilTheNextResponse(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	use := func() Result[int] { return s.Use(numberPanel, s.Request()) }
+	use := func() Result[int] { return s.Use(numberPanel, s.Partition.Request()) }
 	assert.Nil(t, use().Data)
 	use()
 	require.Len(t, backend.sent, 1)
@@ -136,7 +136,7 @@ func TestUnusedPanelIsCanceled(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	s.Use(numberPanel, s.Request())
+	s.Use(numberPanel, s.Partition.Request())
 	s.EndRender()
 	assert.Empty(t, backend.canceled)
 	s.EndRender()
@@ -148,14 +148,14 @@ func TestStoppedAndFailedRequestsWaitForResume(t *testing.T) {
 	t.Parallel()
 	backend := &recorder{}
 	s := New(backend)
-	s.Use(numberPanel, s.Request())
+	s.Use(numberPanel, s.Partition.Request())
 	for i, interrupt := range []func(){s.Stop, func() { s.Receive(backend.sent[0], view.Response{Error: "crashed"}) }} {
 		interrupt()
-		s.Use(numberPanel, s.Request())
+		s.Use(numberPanel, s.Partition.Request())
 		assert.Len(t, backend.sent, i+1)
 		assert.Len(t, s.Status(), 1)
 		s.Resume()
-		s.Use(numberPanel, s.Request())
+		s.Use(numberPanel, s.Partition.Request())
 		assert.Len(t, backend.sent, i+2)
 		assert.Empty(t, s.Status())
 	}

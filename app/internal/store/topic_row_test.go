@@ -11,13 +11,13 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-func enter(s *Store, row int, key, text string) { s.Enter(view.RowField(row, key), text) }
+func enter(s *Store, row int, key, text string) { s.Plan.Enter(view.RowField(row, key), text) }
 
 func TestEditedFieldLosesItsOrigin(t *testing.T) {
 	t.Parallel()
 	s := opened("view=sizing&retention.ms=3d&segment.ms=1h&maybe.inherited=retention.ms,segment.ms")
 	enter(s, 0, "retention.ms", "1d")
-	assert.Equal(t, link.Decode("maybe.inherited=segment.ms"), s.Plan.Topics[0].Origins)
+	assert.Equal(t, link.Decode("maybe.inherited=segment.ms"), s.Plan.Document.Topics[0].Origins)
 }
 
 func TestOneKindOfLoadReplacesAnother(t *testing.T) {
@@ -25,13 +25,13 @@ func TestOneKindOfLoadReplacesAnother(t *testing.T) {
 	s := opened("view=sizing")
 	for _, load := range link.Decode("topic.size=400GB&topic.produce=400GB/d&messages=2000&topic.size=2TiB&messages=x") {
 		enter(s, 0, load.Key, load.Value)
-		r := s.Plan.Topics[0]
+		r := s.Plan.Document.Topics[0]
 		assert.Equal(t, load.Value, FieldText(r, load.Key))
 		assert.Equal(t, load.Value, FieldText(r, TopicSize)+FieldText(r, PerTopic)+FieldText(r, Messages))
 	}
 	s = opened("view=sizing&topic.produce=1MB/s&topic.size=2TB")
 	enter(s, 0, PerTopic, "5MB/s")
-	assert.Equal(t, "2TB", FieldText(s.Plan.Topics[0], TopicSize), "a topic that starts at its size keeps it")
+	assert.Equal(t, "2TB", FieldText(s.Plan.Document.Topics[0], TopicSize), "a topic that starts at its size keeps it")
 }
 
 func TestMessagesAreReadAsPeopleWriteThem(t *testing.T) {
@@ -39,8 +39,8 @@ func TestMessagesAreReadAsPeopleWriteThem(t *testing.T) {
 	for _, text := range []string{"20000", "20,000", "20k", "20k/s", "20000 msg/s", "20000 records/s", "~20 000", "1.2 million/min", "72M per hour"} {
 		s := opened("view=sizing")
 		enter(s, 0, Messages, text)
-		assert.NotEmpty(t, FieldText(s.Plan.Topics[0], Messages), text)
-		if rate, err := units.ParseRate(s.Plan.Topics[0].Settings.Get(PerTopic)); assert.NoError(t, err, text) {
+		assert.NotEmpty(t, FieldText(s.Plan.Document.Topics[0], Messages), text)
+		if rate, err := units.ParseRate(s.Plan.Document.Topics[0].Settings.Get(PerTopic)); assert.NoError(t, err, text) {
 			count, per := rate.Ratio()
 			assert.EqualValues(t, 20, count/int64(per), "%s per millisecond", text)
 			assert.True(t, rate.Records(), text)

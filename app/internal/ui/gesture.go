@@ -38,10 +38,12 @@ func (g *gesture) restart(w view.Window) {
 	g.window = w
 }
 
-func (t *Timeline) onChart(at browser.Point) bool { return at.Y < t.page.Store.Drawn.Detail.Height }
+func (t *Timeline) onChart(at browser.Point) bool {
+	return at.Y < t.page.Store.Partition.Drawn.Detail.Height
+}
 
 func (t *Timeline) moveCursorTo(at browser.Point) {
-	t.page.Store.MoveCursor(t.page.Store.Window().At(at.X))
+	t.page.Store.Partition.MoveCursor(t.page.Store.Partition.Window().At(at.X))
 }
 
 func (t *Timeline) onDown(ctx app.Context, e app.Event) {
@@ -55,7 +57,7 @@ func (t *Timeline) onDown(ctx app.Context, e app.Event) {
 	at := browser.PointIn(ctx.JSSrc(), e)
 	browser.CapturePointer(ctx.JSSrc(), e)
 	g.pointers = append(g.pointers, pointer{id: e.Get("pointerId").Int(), now: at})
-	g.restart(t.page.Store.Window())
+	g.restart(t.page.Store.Partition.Window())
 	if len(g.pointers) == 1 {
 		g.moved, g.pans = false, !t.onChart(at) || e.Get("shiftKey").Bool()
 		if !g.pans && e.Get("pointerType").String() != "touch" {
@@ -71,7 +73,7 @@ func (t *Timeline) onMove(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	p, until := &g.pointers[i], t.page.Store.Drawn.Until
+	p, until := &g.pointers[i], t.page.Store.Partition.Drawn.Until
 	p.now = browser.PointIn(ctx.JSSrc(), e)
 	g.moved = g.moved || math.Hypot((p.now.X-p.start.X)*p.now.Width, p.now.Y-p.start.Y) >= 4
 	switch {
@@ -80,9 +82,9 @@ func (t *Timeline) onMove(ctx app.Context, e app.Event) {
 		a, b := g.pointers[0], g.pointers[1]
 		factor := max(math.Abs(a.start.X-b.start.X), 0.02) / max(math.Abs(a.now.X-b.now.X), 0.02)
 		from, to := (a.start.X+b.start.X)/2, (a.now.X+b.now.X)/2
-		t.page.Store.SetWindow(g.window.Zoom(g.window.At(from), factor, until).Move(from-to, until))
+		t.page.Store.Partition.SetWindow(g.window.Zoom(g.window.At(from), factor, until).Move(from-to, until))
 	case g.pans:
-		t.page.Store.SetWindow(g.window.Move(p.start.X-p.now.X, until))
+		t.page.Store.Partition.SetWindow(g.window.Move(p.start.X-p.now.X, until))
 	default:
 		t.moveCursorTo(p.now)
 	}
@@ -98,12 +100,12 @@ func (t *Timeline) onUp(_ app.Context, e app.Event) {
 		t.click(g.pointers[i].now)
 	}
 	g.pointers = slices.Delete(g.pointers, i, i+1)
-	g.restart(t.page.Store.Window())
+	g.restart(t.page.Store.Partition.Window())
 }
 
 // click leads to the setting behind an event's label, or moves the cursor.
 func (t *Timeline) click(at browser.Point) {
-	d := t.page.Store.Drawn
+	d := t.page.Store.Partition.Drawn
 	if !t.onChart(at) {
 		return
 	}
@@ -128,11 +130,11 @@ func (t *Timeline) onWheel(ctx app.Context, e app.Event) {
 	if e.Get("deltaMode").Int() == 1 { // lines
 		x, y = x*16, y*16
 	}
-	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Store.Window(), t.page.Store.Drawn.Until
+	at, w, until := browser.PointIn(ctx.JSSrc(), e), t.page.Store.Partition.Window(), t.page.Store.Partition.Drawn.Until
 	if zooms {
-		t.page.Store.SetWindow(w.Zoom(w.At(at.X), math.Exp(max(-1, min(y/180, 1))), until))
+		t.page.Store.Partition.SetWindow(w.Zoom(w.At(at.X), math.Exp(max(-1, min(y/180, 1))), until))
 	} else {
-		t.page.Store.SetWindow(w.Move(x/at.Width, until))
+		t.page.Store.Partition.SetWindow(w.Move(x/at.Width, until))
 	}
 }
 
@@ -142,6 +144,6 @@ func (t *Timeline) onOverview(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Store.Drawn.Until
-	t.page.Store.SetWindow(t.page.Store.Window().Around(view.Window{To: until}.At(at.X), until))
+	at, until := browser.PointIn(ctx.JSSrc().Call("querySelector", "[role=img]"), e), t.page.Store.Partition.Drawn.Until
+	t.page.Store.Partition.SetWindow(t.page.Store.Partition.Window().Around(view.Window{To: until}.At(at.X), until))
 }

@@ -35,9 +35,9 @@ func (o *otherSettings) reveal(key string) {
 // OtherSettings draws the fold with the settings that are set and not in shown, and a field for any other. top, which may be
 // nil, draws what precedes them. The fold opens when one of its settings is first set, and the user may close it again.
 func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
-	o, set := &p.others, p.Store.OtherKeys(shown)
-	isAuthored := p.Embed != nil && !slices.ContainsFunc(set, func(key string) bool { return !p.Store.Home.IsSet(key) }) // no iframe has room for them
-	if len(set) > o.set && !p.Store.ShowsScannedTopic() && !isAuthored {
+	o, set := &p.others, p.Store.Partition.OtherKeys(shown)
+	isAuthored := p.Embed != nil && !slices.ContainsFunc(set, func(key string) bool { return !p.Store.Partition.Home.IsSet(key) }) // no iframe has room for them
+	if len(set) > o.set && !p.Store.Partition.ShowsScannedTopic() && !isAuthored {
 		p.open[OtherSettingsID] = true
 	}
 	if o.set = len(set); o.set > 0 {
@@ -52,7 +52,7 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 			first = top()
 		}
 		keys := slices.DeleteFunc(slices.Clone(o.keys), func(key string) bool {
-			isIgnored := key == view.CheckInterval && view.InstanceOf(p.Store.Options).Service.Cleans && !p.Store.Settings.IsSet(key)
+			isIgnored := key == view.CheckInterval && view.InstanceOf(p.Store.Partition.Options).Service.Cleans && !p.Store.Partition.Settings.IsSet(key)
 			return isIgnored || slices.Contains(shown, key)
 		})
 		add := Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: p.NoteProblem(Overrides, o.problem)})
@@ -66,7 +66,7 @@ func (p *Page) otherSetting(key string) Node {
 	if text := p.Store.Text(key); view.IsLongSeries(view.Pair{Key: key, Value: text}) {
 		return El("div", SeriesLine{Series: view.SeriesOf(text), Field: If(!p.Store.IsLocked(key), key)}.Draw())
 	}
-	return Field(p.Store.Field(key))
+	return Field(p.Store.Partition.Field(key))
 }
 
 // OverridesHint is the placeholder of a field [Overrides].

@@ -117,9 +117,9 @@ func NewPage(s *store.Store, dispatch func(func())) *Page {
 // IsRenderDue reports whether [Page.Dispatch] has asked for another render.
 func (p *Page) IsRenderDue() bool { return p.dispatched > 0 }
 
-// OpenPlan is [store.Store.OpenPlan] with a new entry in the browser's history.
+// OpenPlan is [store.PlanTab.Open] with a new entry in the browser's history.
 func (p *Page) OpenPlan(plan view.Document) {
-	p.LeaveLog(func() { p.Visit(func() { p.Store.OpenPlan(plan) }) })
+	p.LeaveLog(func() { p.Visit(func() { p.Store.Plan.Open(plan) }) })
 }
 
 // IsOpen reports whether a disclosure or a popover is open.

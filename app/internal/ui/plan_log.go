@@ -19,10 +19,10 @@ var applyLog, discardLog = view.Action{Label: "Apply to the plan", Act: actApply
 
 // TroubleOfPlan returns the brief of the open log's plan if that is no all-clear, and otherwise nil.
 func (p *Page) TroubleOfPlan() *view.Brief {
-	switch plan := p.Store.PlanOfLog().Data; {
+	switch plan := p.Store.Handover.PlanOfLog().Data; {
 	case plan == nil:
 		return nil
-	case plan.Problems != nil || p.Store.LacksUnit():
+	case plan.Problems != nil || p.Store.Plan.LacksUnit():
 		return &view.Brief{Status: "unknown", Level: view.Unknown, Headline: view.Plain("The plan has an invalid value, so it has no answer")}
 	case plan.Status == "ok" && plan.Level != view.Warning:
 		return nil
@@ -33,12 +33,12 @@ func (p *Page) TroubleOfPlan() *view.Brief {
 
 // ScopeOfLog says that the log of a plan's topic lacks the disks. It is "" if the log has their size, and for any other log.
 func (p *Page) ScopeOfLog() string {
-	return If(p.Store.PlanOfLog().Data != nil && p.Store.Text("disk")+p.Store.Text("storage") == "", "This answer leaves out the disks. Only the plan checks them.")
+	return If(p.Store.Handover.PlanOfLog().Data != nil && p.Store.Text("disk")+p.Store.Text("storage") == "", "This answer leaves out the disks. Only the plan checks them.")
 }
 
 // EditNotices says that the answer of the open log is not that of its plan.
 func (p *Page) EditNotices() []view.Notice {
-	valid, invalid := p.Store.EditsOfLog()
+	valid, invalid := p.Store.Handover.EditsOfLog()
 	n := view.Noticef(view.Warning, "This log differs from the plan: %s.", view.Code(view.EditsText(append(valid, invalid...))))
 	switch {
 	case valid != nil:
@@ -57,7 +57,7 @@ type leaving struct {
 
 // LeaveLog calls a function that shows something else. If the open log has edits for its plan, the user first applies or discards them.
 func (p *Page) LeaveLog(leave func()) {
-	if edits, _ := p.Store.EditsOfLog(); len(edits) == 0 || p.AtStart {
+	if edits, _ := p.Store.Handover.EditsOfLog(); len(edits) == 0 || p.AtStart {
 		leave()
 		return
 	}
@@ -68,13 +68,13 @@ func (p *Page) LeaveLog(leave func()) {
 // Follow is [Page.Navigate] for a link that the user has selected, which may leave an edited log.
 func (p *Page) Follow(fragment string) {
 	p.LeaveLog(func() { p.Navigate(fragment) })
-	p.leaving.toPlan = fragment == p.Store.PlanAddress()
+	p.leaving.toPlan = fragment == p.Store.Plan.Address()
 }
 
 // LeaveDialog draws the question of [Page.LeaveLog]. Closing it keeps the log open.
 func (p *Page) LeaveDialog() any {
-	return When(p.Store.Topic != nil, p.Dialog(leaveDialog, "Apply your edits to the plan?", func() any {
-		valid, invalid := p.Store.EditsOfLog()
+	return When(p.Store.Partition.Topic != nil, p.Dialog(leaveDialog, "Apply your edits to the plan?", func() any {
+		valid, invalid := p.Store.Handover.EditsOfLog()
 		apply, discard := applyLog, discardLog
 		apply.Key, discard.Key = leaveDialog, leaveDialog
 		return El("div.rows", El("p", view.Sprintf("This log differs from the plan: %s.", view.Code(view.EditsText(valid)))),
@@ -87,15 +87,15 @@ func (p *Page) handleLogEdits(e Event) bool {
 	if e.Act != actApplyLog && e.Act != actDiscardLog {
 		return false
 	}
-	if valid, invalid := p.Store.EditsOfLog(); valid == nil && invalid == nil { // a second click came before the render
+	if valid, invalid := p.Store.Handover.EditsOfLog(); valid == nil && invalid == nil { // a second click came before the render
 		return true
 	}
 	p.SetOpen(leaveDialog, false)
 	browser.CloseDialog(leaveDialog)
 	if e.Act == actApplyLog {
-		p.Visit(p.Store.ApplyLog)
+		p.Visit(p.Store.Handover.ApplyLog)
 	} else {
-		p.Store.DiscardLogEdits()
+		p.Store.Handover.DiscardLogEdits()
 	}
 	if e.Key == leaveDialog && !(p.leaving.toPlan && p.Store.ShowsPlan()) {
 		p.leaving.leave()

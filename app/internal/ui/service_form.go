@@ -23,13 +23,13 @@ func (p *Page) serviceFields() (main any, others []Node) {
 	if p.Store.Text(link.Service) == "" || p.Embed != nil { // the caption of an embed names the options
 		return nil, nil
 	}
-	service := view.ServiceOf(p.Store.Options)
+	service := view.ServiceOf(p.Store.Partition.Options)
 	var plan any
 	if len(service.Plans) > 1 {
 		plan = Cell(view.Field{ID: view.FieldID(link.Plan), Key: link.Plan, Label: "Service plan", Choices: service.Plans, Text: service.Plan})
 	}
 	var options []Node
-	for _, f := range p.Store.OptionFields(p.edited) {
+	for _, f := range p.Store.Partition.OptionFields(p.edited) {
 		if slices.Contains(p.triedRows, f.Key) { // it has a row with both columns
 			continue
 		}
@@ -62,7 +62,7 @@ func (p *Page) withAssumedValue(f view.Field) view.Field {
 // leadingBrief returns the brief of the headline, which may assume another edition for what is tried than for today.
 func (p *Page) leadingBrief() *view.Brief {
 	var rejection *view.Brief
-	if log := p.Store.Shown(view.LogPanel).Data; log != nil && log.Try != nil && p.Store.ValidTry() != "" {
+	if log := p.Store.Shown(view.LogPanel).Data; log != nil && log.Try != nil && p.Store.Partition.ValidTry() != "" {
 		rejection = log.Try.Rejection
 	}
 	return cmp.Or(rejection, p.Store.ShownItem(view.BriefPanel, view.TryItem).Data, p.Store.Shown(view.BriefPanel).Data, &view.Brief{})

@@ -20,9 +20,9 @@ func (p *Page) keepScope(key string) {
 	case store.PerTopic, store.PerPartition:
 		p.throughput = key
 	case store.TopicSize:
-		p.sizeScope, p.throughput = store.PerTopic, p.Store.ThroughputKey(store.PerTopic)
+		p.sizeScope, p.throughput = store.PerTopic, p.Store.Partition.ThroughputKey(store.PerTopic)
 	case store.PartitionSize:
-		p.sizeScope, p.throughput = store.PerPartition, p.Store.ThroughputKey(store.PerPartition)
+		p.sizeScope, p.throughput = store.PerPartition, p.Store.Partition.ThroughputKey(store.PerPartition)
 	}
 }
 

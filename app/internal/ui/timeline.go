@@ -48,7 +48,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 		return El("section.block.to-come", Attrs{"aria-busy", "true"})
 	}
 	d := data.Timeline
-	t.page.Store.Drawn = d
+	t.page.Store.Partition.Drawn = d
 	segments := &view.Segments{}
 	if data.Segments != nil {
 		segments = data.Segments
@@ -68,7 +68,7 @@ func (t *Timeline) Render(data TimelineData) Node {
 	}
 	return El("section.block#timeline", Attrs{"aria-label", "Disk usage over time"}, head, data.Controls,
 		El("figure",
-			El("div.drawings", Attrs{"class", If(data.Stale || !t.page.Store.IsValid(), "stale")}, overview, El("div#chart", Chart(d.Detail))),
+			El("div.drawings", Attrs{"class", If(data.Stale || !t.page.Store.Partition.IsValid(), "stale")}, overview, El("div#chart", Chart(d.Detail))),
 			El("div.film", Chart(segments.Chart)),
 			data.Overlay,
 			t.cursor(d, segments)),
@@ -80,8 +80,8 @@ func (t *Timeline) Render(data TimelineData) Node {
 
 // At returns the time of the cursor. It is ahead of the engine's response while the user drags.
 func (t *Timeline) At() view.Millis {
-	w := t.page.Store.Window()
-	switch at := t.page.Store.Cursor; {
+	w := t.page.Store.Partition.Window()
+	switch at := t.page.Store.Partition.Cursor; {
 	case w.From <= at && at <= w.To:
 		return at
 	case t.data.Cursor != nil:
@@ -124,22 +124,22 @@ func (t *Timeline) handle(e Event) bool {
 	number, _ := strconv.ParseFloat(e.Value, 64)
 	switch {
 	case e.Act == actRange:
-		p.Store.SetPreset(e.Value)
+		p.Store.Partition.SetPreset(e.Value)
 	case e.Act == actZoom:
-		p.Store.Cursor = t.At()
-		p.Store.SetWindow(p.Store.Window().Zoom(p.Store.Cursor, number, p.Store.Drawn.Until))
+		p.Store.Partition.Cursor = t.At()
+		p.Store.Partition.SetWindow(p.Store.Partition.Window().Zoom(p.Store.Partition.Cursor, number, p.Store.Partition.Drawn.Until))
 	case e.Act == actPan:
-		p.Store.SetWindow(p.Store.Window().Move(number, p.Store.Drawn.Until))
+		p.Store.Partition.SetWindow(p.Store.Partition.Window().Move(number, p.Store.Partition.Drawn.Until))
 	case e.Act == actStep:
-		t.step(int(number), p.Store.MoveCursor)
+		t.step(int(number), p.Store.Partition.MoveCursor)
 	case e.Act == actPeak:
-		p.Store.MoveCursor(p.Store.Drawn.PeakAt)
+		p.Store.Partition.MoveCursor(p.Store.Partition.Drawn.PeakAt)
 	case e.Act == actPlay:
 		t.togglePlay()
 	case e.Key != sliderID:
 		return false
 	case e.Act == ActInput:
-		p.Store.MoveCursor(view.Millis(number))
+		p.Store.Partition.MoveCursor(view.Millis(number))
 	case e.Act == ActKey && e.DOM.Get("key").String() == " ":
 		e.DOM.PreventDefault()
 		t.togglePlay()
@@ -156,7 +156,7 @@ func (t *Timeline) handle(e Event) bool {
 // step finds the event that is n events from the cursor. Presses add up while it is searched for.
 func (t *Timeline) step(n int, found func(view.Millis)) {
 	t.steps += n
-	r := t.page.Store.Request()
+	r := t.page.Store.Partition.Request()
 	r.Cursor, r.Index = t.At(), int64(t.steps)
 	t.page.Store.Ask(view.EventPanel, r, func(at *view.Millis) {
 		t.steps = 0
@@ -169,8 +169,8 @@ func (t *Timeline) togglePlay() {
 		t.page.Announce(".readout")
 		return
 	}
-	if w := t.page.Store.Window(); t.At() >= w.To {
-		t.page.Store.MoveCursor(w.From)
+	if w := t.page.Store.Partition.Window(); t.At() >= w.To {
+		t.page.Store.Partition.MoveCursor(w.From)
 	}
 	t.play(time.Now())
 }
@@ -184,9 +184,9 @@ func (t *Timeline) play(last time.Time) {
 	const duration, frame = 20 * time.Second, 25 * time.Millisecond
 	p := t.page
 	advance := func(to view.Millis) {
-		end := p.Store.Window().To
+		end := p.Store.Partition.Window().To
 		if t.playing = t.playing && to > t.At(); t.playing {
-			p.Store.MoveCursor(min(to, end))
+			p.Store.Partition.MoveCursor(min(to, end))
 			t.playing = to < end
 			t.play(time.Now())
 		}
@@ -200,7 +200,7 @@ func (t *Timeline) play(last time.Time) {
 		return
 	}
 	p.Debounce(actPlay, frame, func() {
-		w := p.Store.Window()
+		w := p.Store.Partition.Window()
 		advance(t.At() + max(1, view.Millis(float64(w.To-w.From)*min(time.Since(last), 4*frame).Seconds()/duration.Seconds())))
 	})
 }

@@ -26,13 +26,13 @@ func LogLink(row int, name string) Node {
 func (p *Page) openLog(row int) {
 	open := func() {
 		p.open[topicMenu] = true // it takes the focus once it is drawn
-		if p.Store.ShowsScannedTopic() {
-			p.Navigate(p.Store.ScannedAddress(row))
+		if p.Store.Partition.ShowsScannedTopic() {
+			p.Navigate(p.Store.Running.ScannedAddress(row))
 		} else {
-			p.Visit(func() { p.Store.OpenLog(row) })
+			p.Visit(func() { p.Store.Handover.OpenLog(row) })
 		}
 	}
-	if _, own := p.Store.SplitEditsFor(""); len(own) > 0 { // the next log has the others too
+	if _, own := p.Store.Handover.SplitEditsFor(""); len(own) > 0 { // the next log has the others too
 		p.LeaveLog(open)
 	} else {
 		open()
@@ -42,33 +42,33 @@ func (p *Page) openLog(row int) {
 // WayBack draws the link to the table that the topic was opened from, and the menu of its topics. It may return nil.
 func (p *Page) WayBack() any {
 	var menu any
-	label, fragment := "← Plan", "#"+p.Store.PlanAddress()
-	if p.Store.ShowsScannedTopic() {
-		label, fragment = "← Running cluster", "#"+p.Store.RunningAddress()
+	label, fragment := "← Plan", "#"+p.Store.Plan.Address()
+	if p.Store.Partition.ShowsScannedTopic() {
+		label, fragment = "← Running cluster", "#"+p.Store.Running.Address()
 	}
 	switch replica := p.Store.Text(link.ClusterReplica); {
-	case p.Store.Topic != nil:
-		menu = When(p.Store.Topic.Name != "", p.topicChoice())
+	case p.Store.Partition.Topic != nil:
+		menu = When(p.Store.Partition.Topic.Name != "", p.topicChoice())
 	case replica != "":
-		fragment, menu = "#"+view.Fragment(p.Store.InCluster("")), El("b", view.Clip(replica))
+		fragment, menu = "#"+view.Fragment(p.Store.Partition.InCluster("")), El("b", view.Clip(replica))
 	default:
 		return nil
 	}
 	return El("nav.way-back", Attrs{"aria-label", "Topics"}, El("a#way-back", Attrs{"href", fragment, "data-link", fragment}, label), menu,
-		When(p.Store.ShowsScannedTopic() && p.Store.Running.Example, El("b.pill", "Example")))
+		When(p.Store.Partition.ShowsScannedTopic() && p.Store.Running.Example, El("b.pill", "Example")))
 }
 
 // topicChoice draws the menu of topics. Its options are markup, because go-app is slow to create thousands of elements.
 func (p *Page) topicChoice() Node {
 	var options strings.Builder
-	for _, name := range p.Store.Topic.Names {
+	for _, name := range p.Store.Partition.Topic.Names {
 		options.WriteString("<option>" + html.EscapeString(name) + "</option>") //text:no
 	}
-	if p.open[topicMenu] && p.Store.Topic.Name != "" {
+	if p.open[topicMenu] && p.Store.Partition.Topic.Name != "" {
 		p.open[topicMenu] = false
 		p.Focus(topicMenu)
 	}
-	label := html.EscapeString(view.Count(len(p.Store.Topic.Names), "%s topic", "%s topics"))
-	return El("select", controlled(topicMenu, topicMenu, p.Store.Topic.Name), Attrs{"aria-label", "Topic"},
+	label := html.EscapeString(view.Count(len(p.Store.Partition.Topic.Names), "%s topic", "%s topics"))
+	return El("select", controlled(topicMenu, topicMenu, p.Store.Partition.Topic.Name), Attrs{"aria-label", "Topic"},
 		app.Raw("<optgroup label='"+label+"'>"+options.String()+"</optgroup>")) //text:no
 }

@@ -26,7 +26,7 @@ func (k *keptRows) noteEdit(e Event) {
 
 // TrialForm draws the form of one topic, with the columns Today and Try. results follows those columns. An embed has only Today.
 func (p *Page) TrialForm(results ...any) Node {
-	throughput := p.Store.ThroughputKey(cmp.Or(p.throughput, store.PerPartition))
+	throughput := p.Store.Partition.ThroughputKey(cmp.Or(p.throughput, store.PerPartition))
 	measured := p.measuredKeys(throughput)
 	shown := p.trialKeys(throughput, measured)
 	rows := Each(shown, func(key string) Node { return p.trialField(key, !slices.Contains(measured, key)) })
@@ -34,11 +34,11 @@ func (p *Page) TrialForm(results ...any) Node {
 	service, options := p.serviceFields()
 	topic := p.topicSettings(shown, throughput)
 	examples := cmp.Or(If(slices.Contains(shown, "disk"), "Message size, cleanup policy"), "Partitions, message size, disk, cleanup policy")
-	if view.ServiceOf(p.Store.Options).Scope == view.ReservedStorage {
+	if view.ServiceOf(p.Store.Partition.Options).Scope == view.ReservedStorage {
 		examples = "Partitions, message size, cleanup policy"
 	}
-	hint := cmp.Or(LinkText(link.Encode(p.Store.Valid.Only(topicKeys...).Without(shown...))), examples)
-	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Store.Topic != nil, "topic.name")}), hint, func() any {
+	hint := cmp.Or(LinkText(link.Encode(p.Store.Partition.Valid.Only(topicKeys...).Without(shown...))), examples)
+	others := p.OtherSettings(slices.Concat(shown, topicKeys, []string{If(p.Store.Partition.Topic != nil, "topic.name")}), hint, func() any {
 		return El("div", topic, When(options != nil, El("div.service", options)))
 	})
 	origin := view.Sprintf("Grey values are Kafka %s defaults.", p.Store.KafkaVersion())
@@ -49,7 +49,7 @@ func (p *Page) TrialForm(results ...any) Node {
 	attributes := Attrs{"action", "search", "aria-label", "Settings"}
 	if p.Embed != nil {
 		var last any = origin
-		if !slices.Equal(p.Store.Pairs(), link.State{Settings: p.Store.Home}.Entered()) { // an iframe has no room for a second line
+		if !slices.Equal(p.Store.Partition.Pairs(), link.State{Settings: p.Store.Partition.Home}.Entered()) { // an iframe has no room for a second line
 			last = Button(".bare.cap", view.Action{Label: "Reset to this page's values", Act: ActResetAll})
 		}
 		return El("form.settings.trial#settings", attributes, El("div.fields", rows), results, others, El("p.cap.origin", last))
@@ -58,21 +58,21 @@ func (p *Page) TrialForm(results ...any) Node {
 		El("div", El("div.trial-head", El("h2", "Settings"), El("span", Attrs{"aria-hidden", "true"}, "Today"), El("span.tried", Attrs{"aria-hidden", "true"}, "Try")),
 			rows, El("p.cap.origin", origin)),
 		service, results, El("div.row", pasteButton()), others,
-		When(len(p.Store.Pairs()) > 0 || p.Store.Text(link.MoreTopics) != "", El("p.cap", Button(".bare.cap", view.Action{Label: "Reset all", Act: ActResetAll}))))
+		When(len(p.Store.Partition.Pairs()) > 0 || p.Store.Text(link.MoreTopics) != "", El("p.cap", Button(".bare.cap", view.Action{Label: "Reset all", Act: ActResetAll}))))
 }
 
 // measuredKeys returns the fields for what was measured of the topic. An embed has only those that its author has set.
 func (p *Page) measuredKeys(throughput string) []string {
-	size := p.Store.SizeKey(cmp.Or(p.sizeScope, throughput))
+	size := p.Store.Partition.SizeKey(cmp.Or(p.sizeScope, throughput))
 	if p.Embed != nil {
-		keys := authoredMeasures(p.Store.Home.IsSet)
+		keys := authoredMeasures(p.Store.Partition.Home.IsSet)
 		if len(keys) > 0 && keys[0] != store.OldestRecord { // the reader may have changed its scope
 			keys[0] = size
 		}
 		return keys
 	}
-	hasMeasure := len(p.Store.Pairs().Only(size, store.OldestRecord)) > 0 || slices.Contains(p.edited, store.OldestRecord)
-	if !view.HasThroughput(p.Store.Pairs()) || !p.Store.IsTiered() && !p.Store.IsCompacted() || hasMeasure {
+	hasMeasure := len(p.Store.Partition.Pairs().Only(size, store.OldestRecord)) > 0 || slices.Contains(p.edited, store.OldestRecord)
+	if !view.HasThroughput(p.Store.Partition.Pairs()) || !p.Store.Partition.IsTiered() && !p.Store.Partition.IsCompacted() || hasMeasure {
 		return []string{size, store.OldestRecord}
 	}
 	return []string{size}
@@ -85,11 +85,11 @@ func authoredMeasures(isSet func(key string) bool) []string {
 // trialKeys returns the settings that have a row in the form.
 func (p *Page) trialKeys(throughput string, measured []string) []string {
 	keys := slices.Concat([]string{throughput}, measured, p.mainKeys())
-	if p.Store.CountsRecords() && !slices.Contains(keys, "record.value") {
+	if p.Store.Partition.CountsRecords() && !slices.Contains(keys, "record.value") {
 		keys = slices.Insert(keys, 1, "record.value")
 	}
 	// A row keeps its place while its Try is replaced.
-	tried := p.Store.Tried()
+	tried := p.Store.Partition.Tried()
 	p.triedRows = slices.DeleteFunc(p.triedRows, func(key string) bool {
 		return len(tried.Only(key)) == 0 && !slices.Contains(p.edited, store.TryPrefix+key)
 	})
@@ -110,13 +110,13 @@ func (p *Page) trialKeys(throughput string, measured []string) []string {
 func (p *Page) mainKeys() []string {
 	keys := []string{"retention.ms", "retention.bytes", "segment.ms", "segment.bytes"}
 	switch {
-	case p.Store.IsTiered():
+	case p.Store.Partition.IsTiered():
 		return []string{"retention.ms", "local.retention.ms", view.MetadataRetention, "restart.all"}
-	case p.Store.IsCompacted() && p.Store.Deletes():
+	case p.Store.Partition.IsCompacted() && p.Store.Partition.Deletes():
 		return append(keys, "record.keys", "record.value", "min.cleanable.dirty.ratio")
-	case p.Store.IsCompacted():
+	case p.Store.Partition.IsCompacted():
 		return []string{"record.keys", "record.value", "min.cleanable.dirty.ratio", "segment.ms", "segment.bytes"}
-	case view.InstanceOf(p.Store.Options).Service.Cleans: // it deletes by disk usage, and not by retention.bytes
+	case view.InstanceOf(p.Store.Partition.Options).Service.Cleans: // it deletes by disk usage, and not by retention.bytes
 		if p.Embed != nil { // its height is fixed
 			return []string{"retention.ms", "segment.bytes"}
 		}
@@ -132,14 +132,14 @@ var topicKeys = []string{"partitions", "replication.factor", "record.value", "br
 // topicSettings draws the settings of topicKeys that are not shown elsewhere.
 func (p *Page) topicSettings(shown []string, throughput string) []any {
 	keys := slices.DeleteFunc(slices.Clone(topicKeys), func(key string) bool { return slices.Contains(shown, key) })
-	if view.ServiceOf(p.Store.Options).Scope == view.ReservedStorage && p.Store.Text("disk") == "" && !slices.Contains(p.edited, "disk") { // its size is storage
+	if view.ServiceOf(p.Store.Partition.Options).Scope == view.ReservedStorage && p.Store.Text("disk") == "" && !slices.Contains(p.edited, "disk") { // its size is storage
 		keys = slices.DeleteFunc(keys, func(key string) bool { return key == "disk" })
 	}
 	if !p.Shows(OtherSettingsID) {
 		return nil
 	}
 	return []any{When(!p.Store.IsLocked(store.PerTopic) && !p.Store.IsLocked(store.PerPartition), scopeSwitch(throughput)),
-		Each(keys, func(key string) Node { return Field(p.Store.Field(key)) }),
+		Each(keys, func(key string) Node { return Field(p.Store.Partition.Field(key)) }),
 		When(p.Store.Text(link.Service) == "" && p.Embed == nil, p.serviceField())}
 }
 
@@ -154,8 +154,8 @@ type trial struct {
 
 // trialField draws a setting in both columns. A value that the user has not typed is a placeholder, so typing replaces it.
 func (p *Page) trialField(key string, canTry bool) Node {
-	tried := p.Store.Tried().Only(key)
-	t := trial{Field: p.fieldOfToday(key), CanTry: p.Embed == nil && (canTry || slices.Contains(p.triedRows, key)), Tried: tried.Get(key), TryProblem: p.Store.TryProblem(key)}
+	tried := p.Store.Partition.Tried().Only(key)
+	t := trial{Field: p.fieldOfToday(key), CanTry: p.Embed == nil && (canTry || slices.Contains(p.triedRows, key)), Tried: tried.Get(key), TryProblem: p.Store.Partition.TryProblem(key)}
 	p.NoteProblem(key, t.Problem)
 	t.Unset = len(tried) > 0 && t.Tried == ""
 	typed := p.Store.Text(key) != ""
@@ -194,9 +194,9 @@ func (p *Page) trialField(key string, canTry bool) Node {
 // fieldOfToday returns the field of a setting, or of an option of the service.
 func (p *Page) fieldOfToday(key string) view.Field {
 	if !view.IsInstanceOption(key) {
-		return p.Store.VolumeField(key)
+		return p.Store.Partition.VolumeField(key)
 	}
-	options := p.Store.OptionFields([]string{key})
+	options := p.Store.Partition.OptionFields([]string{key})
 	return p.withAssumedValue(options[slices.IndexFunc(options, func(f view.Field) bool { return f.Key == key })])
 }
 
@@ -204,12 +204,12 @@ func (p *Page) fieldOfToday(key string) view.Field {
 func (p *Page) handleTrial(e Event) bool {
 	key, ok := strings.CutPrefix(e.Key, store.TryPrefix)
 	if ok && e.Act == ActKey {
-		e.Key, e.Value = key, cmp.Or(e.Value, p.Store.Text(key), p.Store.Field(key).Text)
+		e.Key, e.Value = key, cmp.Or(e.Value, p.Store.Text(key), p.Store.Partition.Field(key).Text)
 		if value, steps := SteppedValue(e); steps {
-			p.Store.SetTry(key, value)
+			p.Store.Partition.SetTry(key, value)
 		}
 	} else if ok && e.Act == ActInput {
-		p.Store.SetTry(key, e.Value)
+		p.Store.Partition.SetTry(key, e.Value)
 	}
 	return ok
 }

@@ -33,8 +33,8 @@ func (c *Card) request(p *ui.Page) view.Request {
 	state := p.Store.Scenario()
 	r := view.Request{Item: name, Settings: state.Entered(), Options: state.Options.With(link.Theme, p.Embed.Theme)}
 	r.Options = r.Options.With(view.CardFields, chosenFields(p))
-	if name == link.PartLog && p.Store.Cursor != view.AutoCursor {
-		r.Options = r.Options.With(link.At, p.Store.Cursor.Text())
+	if name == link.PartLog && p.Store.Partition.Cursor != view.AutoCursor {
+		r.Options = r.Options.With(link.At, p.Store.Partition.Cursor.Text())
 	}
 	if !store.SameRequest(r, c.authored) {
 		c.authored, c.edits = r, nil
@@ -123,7 +123,7 @@ func (c *Card) RenderLog(p *ui.Page, parts Parts) any {
 	if !hasAnswer && len(problems) > 0 {
 		return failedCard(problems)
 	}
-	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.Store.IsTiered()))
+	return ui.El("div.live-card", row, ui.El("div#card-notices", ui.Each(problems[:min(len(problems), 3)], ui.Notice)), cardFields(p, p.Store.Partition.IsTiered()))
 }
 
 // shortLabels fit above a field that is 80 pixels wide.
@@ -134,26 +134,26 @@ var shortLabels = map[string]string{
 }
 
 func cardField(p *ui.Page, key string) ui.Node {
-	f := p.Store.Field(key)
+	f := p.Store.Partition.Field(key)
 	return ui.El("label", ui.El("span", cmp.Or(shortLabels[key], f.Label)),
 		ui.Input(f.ID, key, f.Text, "placeholder", f.Placeholder, "aria-invalid", ui.Bool(f.Problem != ""), "title", key))
 }
 
 // cardKeys returns the three inputs that a partition's card depends on most.
 func cardKeys(p *ui.Page, metadata bool) []string {
-	throughput := p.Store.ThroughputKey(store.PerPartition)
-	authored := p.Store.Home
+	throughput := p.Store.Partition.ThroughputKey(store.PerPartition)
+	authored := p.Store.Partition.Home
 	if !authored.HasThroughput() { // a measured size takes its place
 		throughput = homeHas(p, store.TopicSize, homeHas(p, store.PartitionSize, throughput))
 	}
 	switch {
 	case metadata:
 		return []string{view.MetadataRetention, "retention.ms", throughput}
-	case !authored.HasThroughput() && view.InstanceOf(p.Store.Options).Limits().Scope == view.ReservedStorage:
+	case !authored.HasThroughput() && view.InstanceOf(p.Store.Partition.Options).Limits().Scope == view.ReservedStorage:
 		return []string{"retention.bytes", "segment.bytes", "partitions"} // the terms of the reservation
 	case p.Store.ViewName() == link.TieredView:
 		return []string{throughput, "local.retention.ms", "retention.ms"}
-	case p.Store.IsCompacted():
+	case p.Store.Partition.IsCompacted():
 		return []string{throughput, "record.keys", "segment.bytes"}
 	}
 	return []string{throughput, "retention.ms", homeHas(p, "retention.bytes", "segment.bytes")}
@@ -161,7 +161,7 @@ func cardKeys(p *ui.Page, metadata bool) []string {
 
 // homeHas returns key if the author of the embed set it. A field must not vanish when a reader clears it.
 func homeHas(p *ui.Page, key, otherwise string) string {
-	if p.Store.Home.IsSet(key) {
+	if p.Store.Partition.Home.IsSet(key) {
 		return key
 	}
 	return otherwise

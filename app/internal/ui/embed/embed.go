@@ -46,7 +46,7 @@ func inputList(p *ui.Page) any {
 	pairs := state.Entered()
 	switch p.Store.ViewName() {
 	case link.SizingView:
-		pairs = slices.Concat(pairs.Without(p.Store.UnusedKey()), state.Options.Only(link.SizingKeys...).Without(link.SolveFor), state.Options.Only(link.InstanceKeys...))
+		pairs = slices.Concat(pairs.Without(p.Store.Plan.UnusedKey()), state.Options.Only(link.SizingKeys...).Without(link.SolveFor), state.Options.Only(link.InstanceKeys...))
 	case link.ServiceView:
 		pairs = append(pairs, state.Options.Only(link.InstanceKeys...).Without(link.Service, link.Plan)...)
 	case link.ClusterView:

@@ -32,22 +32,22 @@ type balancing struct {
 
 // balances reports whether the dialog's format carries out the placement of a plan.
 func (m *Menu) balances(p *ui.Page) bool {
-	creates := m.format == view.ExportCommand && !view.HasToday(p.Store.Plan)
+	creates := m.format == view.ExportCommand && !view.HasToday(p.Store.Plan.Document)
 	return p.Store.ShowsPlan() && (creates || m.format == view.ExportMoves) && placesReplicas(p) && !m.balancing.skipped
 }
 
 // placesReplicas reports whether the answer on screen holds only after some moves, or with assigned brokers.
 func placesReplicas(p *ui.Page) bool {
 	exportsMoves := func(a view.Action) bool { return a.Act == view.ActExport && a.Value == view.ExportMoves }
-	return p.Store.ShowsBalanced() || slices.ContainsFunc(p.Store.ShownPlan().Data.Actions, exportsMoves)
+	return p.Store.Plan.ShowsBalanced() || slices.ContainsFunc(p.Store.Plan.ShownAnswer().Data.Actions, exportsMoves)
 }
 
 func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
-	anyTitle := cmp.Or(ui.If(p.Store.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
+	anyTitle := cmp.Or(ui.If(p.Store.Plan.ShowsBalanced(), "Balance the replicas"), "Move the replicas")
 	b := &m.balancing
-	result := p.Store.Use(view.BalancingPanel, p.Store.BalancingRequest())
+	result := p.Store.Use(view.BalancingPanel, p.Store.Handover.BalancingRequest())
 	b.shown = nil
-	if result.Stale || p.Store.AwaitsFiles() || m.content.blocked != "" {
+	if result.Stale || p.Store.Handover.AwaitsFiles() || m.content.blocked != "" {
 		return anyTitle, ui.El("div.sub", ui.El("p.small.working", m.content.waitingText(p)), ui.Each(p.Store.Status(), ui.Notice))
 	}
 	out := result.Data
@@ -74,7 +74,7 @@ func (m *Menu) balancingDialog(p *ui.Page) (title string, content any) {
 	return cmp.Or(out.Title, anyTitle), ui.El("div.sub#balancing",
 		ui.When(figures != nil, ui.Figures(figures, true)), clusterSummary(p, out), b.notices(p), ui.When(steps != nil, ui.El("ol.way-out", steps)),
 		ui.When(undo != nil, ui.El("details", ui.El("summary", "To undo the configs"), p.UndoCommands(undo))), // open, it looks like the last step
-		ui.When(out.NeedsScan && !view.HasToday(p.Store.Plan), alternatives(p)),
+		ui.When(out.NeedsScan && !view.HasToday(p.Store.Plan.Document), alternatives(p)),
 		ui.El("p.small#export-dialog-said", ui.Attrs{"role", "status"}, m.status))
 }
 
@@ -87,11 +87,11 @@ func (b *balancing) notices(p *ui.Page) ui.Node {
 	out := b.shown
 	warning := func(text string) ui.Node { return ui.Notice(view.Noticef(view.Warning, "%s", text)) }
 	missing := warning
-	if out.NeedsScan && len(p.Store.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
+	if out.NeedsScan && len(p.Store.Handover.ClusterFiles()) == 0 && out.Figures == nil { // nothing is wrong yet
 		missing = func(text string) ui.Node { return ui.El("p", text) }
 	}
 	return ui.El("div.export-notices#export-notices", ui.Attrs{"role", "status"},
-		ui.Each(p.Store.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Store.Plan, out), ui.Each(out.Missing, missing)))
+		ui.Each(p.Store.Handover.FilesNotices(), ui.Notice), ui.Each(out.Warnings, warning), ui.When(!awaitsNewBrokers(p.Store.Plan.Document, out), ui.Each(out.Missing, missing)))
 }
 
 // step draws a step. Of a script it shows its tables or else the first command, and of any other file the name.
@@ -147,7 +147,7 @@ func commandsOf(script string) []string {
 // alternatives draws what somebody without a cluster, or without kafka-topics.sh, can do.
 func alternatives(p *ui.Page) ui.Node {
 	var instead any
-	if more := p.Store.ShownPlan().Data.MorePartitions; more != nil {
+	if more := p.Store.Plan.ShownAnswer().Data.MorePartitions; more != nil {
 		instead = ui.El("p", "Strimzi and Terraform cannot assign replicas.", " ",
 			ui.Button(".bare", view.Action{Label: "Add partitions instead.", Act: actInstead, Value: more.Action.Value}), " ", more.Outcome)
 	}
@@ -168,7 +168,7 @@ func (m *Menu) handleBalancing(p *ui.Page, e ui.Event) bool {
 		p.Focus("export-copy")
 	case e.Act == actInstead:
 		browser.CloseDialog(dialogID)
-		p.Store.SetFields("", link.Decode(e.Value)...)
+		p.Store.Plan.SetFields("", link.Decode(e.Value)...)
 	case e.Act == actSaveStep && hasStep:
 		step := b.shown.Steps[index]
 		browser.Download(step.File, "application/octet-stream", step.Code) // the commands need exactly this name

@@ -27,16 +27,16 @@ func collectSteps(p *ui.Page, out *view.Balancing) []any {
 		return []any{ui.El("b", title), " ", "This takes about ten seconds, and changes nothing.", " ",
 			ui.Anchor("docs/install.html", "Install the CLI"), p.Commands("the scan command", ui.ScanCommand)}
 	}
-	asksRacks := out.NeedsRacks || isListed(p.Store.Plan) && p.Store.Plan.Today.Get(link.Racks) == ""
+	asksRacks := out.NeedsRacks || isListed(p.Store.Plan.Document) && p.Store.Plan.Document.Today.Get(link.Racks) == ""
 	collect := scan("Scan the cluster.")
-	if !view.HasToday(p.Store.Plan) {
+	if !view.HasToday(p.Store.Plan.Document) {
 		collect = scan("Scan the new, empty cluster.")
-	} else if isListed(p.Store.Plan) && !out.NeedsRacks && (!asksRacks || p.Store.Text(link.Racks) == ui.NoRacks) {
+	} else if isListed(p.Store.Plan.Document) && !out.NeedsRacks && (!asksRacks || p.Store.Text(link.Racks) == ui.NoRacks) {
 		collect = []any{ui.El("b", "List the replicas."), " ", "Replace HOST, and run this. It changes nothing.",
 			p.Commands("the commands that list the replicas", replicaCommands...)}
 	}
 	return []any{
-		ui.When(addsBrokers(p.Store.Plan), ui.El("li#start-brokers", ui.El("b", "Start the new brokers."), " ", "The commands need their real IDs and log directories.")),
+		ui.When(addsBrokers(p.Store.Plan.Document), ui.El("li#start-brokers", ui.El("b", "Start the new brokers."), " ", "The commands need their real IDs and log directories.")),
 		ui.When(asksRacks, racksStep(p, out)),
 		ui.El("li#export-collect", collect),
 		ui.El("li", p.ClusterZone("Add all of the output here."), ui.El("p", ui.Anchor("docs/balance.html#what-the-export-needs", "Other files that work"))),
@@ -90,9 +90,9 @@ func awaitsNewBrokers(plan *view.Document, out *view.Balancing) bool {
 // clusterSummary names the files that show the real brokers, or returns nil.
 func clusterSummary(p *ui.Page, out *view.Balancing) any {
 	var names []string
-	for _, f := range p.Store.ClusterFiles() {
+	for _, f := range p.Store.Handover.ClusterFiles() {
 		names = append(names, view.FileName(f))
 	}
 	source := fmt.Sprintf("This is for the cluster of %s. If it has changed, drop newer output here.", strings.Join(slices.Compact(names), ", "))
-	return ui.When(names != nil && !awaitsNewBrokers(p.Store.Plan, out), ui.El("p.small#export-cluster", out.Brokers, " ", source))
+	return ui.When(names != nil && !awaitsNewBrokers(p.Store.Plan.Document, out), ui.El("p.small#export-cluster", out.Brokers, " ", source))
 }

@@ -53,7 +53,7 @@ func collect(p *ui.Page, layout ui.Layout) *content {
 	result, shared := layout.Result, p.Store.SharedLink()
 	state := shared.With(link.At, "")
 	c := &content{
-		request: view.Request{Settings: p.Store.Valid, Options: state.Options.With(link.Try, p.Store.ValidTry())}, formats: configFormats,
+		request: view.Request{Settings: p.Store.Partition.Valid, Options: state.Options.With(link.Try, p.Store.Partition.ValidTry())}, formats: configFormats,
 		pictures: slices.Clone(layout.Pictures), leading: cmp.Or(layout.Leading, result),
 		link: shared, result: result, inputs: state.Entered(), stale: result == nil || shared.IsPending(), data: view.DataPanel, config: view.ConfigPanel,
 	}
@@ -67,7 +67,8 @@ func collect(p *ui.Page, layout ui.Layout) *content {
 		c.stale = c.stale || layout.Outdated
 		c.addPartition(p)
 	}
-	if shown(c, p, view.BriefPanel); !p.Store.IsValid() || p.Store.ShowsOneTopic() && len(p.Store.Tried()) > 0 && p.Store.ValidTry() == "" {
+	shown(c, p, view.BriefPanel)
+	if tab := p.Store.Partition; !tab.IsValid() || tab.ShowsOneTopic() && len(tab.Tried()) > 0 && tab.ValidTry() == "" {
 		c.blocked = invalidInput
 	} else if c.stale && c.blocked == "" {
 		c.blocked = "Export is available when the simulation has finished."
@@ -99,7 +100,7 @@ func (c *content) addPartition(p *ui.Page) {
 			c.rows, c.dataNote = *picture.Rows, cmp.Or(ui.If(log.Illustration, "the illustration"), "one partition")
 		}
 	}
-	if p.Store.IsTiered() || p.Store.ViewName() == link.TieredView {
+	if p.Store.Partition.IsTiered() || p.Store.ViewName() == link.TieredView {
 		shown(c, p, view.MetadataPanel)
 		c.inputs = append(c.inputs, c.request.Options.Only(link.MoreTopics, link.TieredTopics)...)
 	}
@@ -107,23 +108,23 @@ func (c *content) addPartition(p *ui.Page) {
 }
 
 func (c *content) addPlan(p *ui.Page) {
-	answer := p.Store.ShownPlan()
+	answer := p.Store.Plan.ShownAnswer()
 	plan := answer.Data
-	c.request, c.stale = p.Store.PlanRequest(), c.stale || answer.Stale
+	c.request, c.stale = p.Store.Plan.Request(), c.stale || answer.Stale
 	if plan.Incomplete || c.result == nil && !p.Store.Busy() {
 		c.blocked = "Complete the input first. There is no answer to export."
 	}
 	c.data, c.config, c.rows = view.PlanExportPanel, view.PlanExportPanel, c.request
 	c.dataNote = map[string]string{link.SizingView: "fullest broker", link.ClusterView: "every log directory"}[p.Store.ViewName()]
-	if p.Store.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Store.Plan.Cluster) {
+	if p.Store.ViewName() == link.ServiceView && len(plan.Cases) > 0 && view.HasBrokerDisks(p.Store.Plan.Document.Cluster) {
 		c.dataNote = "every log directory"
 	}
-	c.inputs, c.tried = sidesInCaption(p.Store.Plan, plan.Solved)
+	c.inputs, c.tried = sidesInCaption(p.Store.Plan.Document, plan.Solved)
 	c.addCurve(plan)
-	if len(p.Store.Plan.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
+	if len(p.Store.Plan.Document.Topics) > 1 { // the brokers' defaults cannot hold the settings of several topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value == view.ExportProperties })
 	}
-	if p.Store.Plan.Baseline != nil && view.TopicsOf(p.Store.Plan) == nil && view.TopicsOf(p.Store.Plan.Baseline) == nil { // a file must name its topics
+	if plan := p.Store.Plan.Document; plan.Baseline != nil && view.TopicsOf(plan) == nil && view.TopicsOf(plan.Baseline) == nil { // a file must name its topics
 		c.formats = slices.DeleteFunc(slices.Clone(c.formats), func(f view.Choice) bool { return f.Value != view.ExportCommand })
 	}
 	if p.Store.ShowsFiles() && placesReplicas(p) {
@@ -141,7 +142,7 @@ func (c *content) addCurve(plan *view.Plan) {
 }
 
 func (c *content) addRunning(p *ui.Page) {
-	c.formats, c.inputs, c.scan, c.request = nil, p.Store.Running.Settings, &view.ScanExport{}, p.Store.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
+	c.formats, c.inputs, c.scan, c.request = nil, p.Store.Running.Settings, &view.ScanExport{}, p.Store.Running.FreeRequest(view.Pair{Key: link.Theme, Value: theme()}, reportDay())
 	running := p.Store.Shown(view.RunningPanel)
 	switch {
 	case len(p.Store.Running.Files) == 0:

@@ -34,7 +34,7 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	if c.scan != nil {
 		return m.whatIfDialog(p)
 	}
-	r := p.Store.WithScannedLog(c.request)
+	r := p.Store.Handover.WithScannedLog(c.request)
 	r.Item = m.format
 	if p.Store.ShowsPlan() { // a script may have dates
 		r.Options = r.Options.With(view.ReportDay, reportDay().Value)
@@ -54,14 +54,14 @@ func (m *Menu) dialog(p *ui.Page) []any {
 		intro, empty = "The moves that balance the log directories of each broker, for kafka-reassign-partitions.sh.", "No moves are suggested."
 	case p.Store.ShowsPlan():
 		intro, empty = "The new and changed topics of the plan, as they were sized.", "No topic is new or changed."
-	case p.Store.Options.Get(link.Baseline)+p.Store.ValidTry() == "":
+	case p.Store.Partition.Options.Get(link.Baseline)+p.Store.Partition.ValidTry() == "":
 	case m.format == view.ExportStrimzi || m.format == view.ExportTerraform:
 		intro = "The topic with the change that you try. It keeps today's other overrides."
 	default:
 		intro = "Only the settings that you try."
 	}
 	text, notices := out.Text, warningsOf(out)
-	if !p.Store.IsValid() {
+	if !p.Store.Partition.IsValid() {
 		text, notices = "", []ui.Node{ui.Notice(view.Noticef(view.Error, "%s", c.blocked))}
 	} else if len(out.Needs) > 0 {
 		notices = []ui.Node{ui.Notice(view.Noticef(view.Warning, "%s", out.Warnings[0]).With(countActions(out.Needs, result.Stale)...))}
@@ -71,12 +71,12 @@ func (m *Menu) dialog(p *ui.Page) []any {
 	allSteps := view.Action{Label: "Show all steps, with the moves", Act: actFormat, Value: view.ExportMoves}
 	return []any{
 		ui.El("p.small", intro),
-		ui.When(out.NeedsMoves && p.Store.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
+		ui.When(out.NeedsMoves && p.Store.Partition.IsValid(), ui.El("p", ui.Button("#export-steps", allSteps, "data-focus-after", dialogID))),
 		ui.When(!isMoves, ui.Switch("#export-formats", "Format", actFormat, "", m.formatTabs(p), m.format)),
 		ui.When(!isMoves && m.format != view.ExportProperties && !p.Store.ShowsPlan(), topicField(p)),
 		m.script(text, notices),
 		ui.When(m.text != "" && len(out.Steps) > 0, m.moveSteps(p, out.Steps)),
-		ui.When(p.Store.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
+		ui.When(p.Store.Partition.IsValid() && !result.Stale, p.UndoCommands(out.Undo)),
 	}
 }
 
@@ -181,7 +181,7 @@ func (m *Menu) formatTabs(p *ui.Page) []view.Choice {
 	tabs := slices.DeleteFunc(formatChoices(p, m.content), func(f view.Choice) bool { return f.Value == view.ExportMoves })
 	for i := range tabs {
 		if tabs[i].Value == view.ExportCommand && p.Store.ShowsPlan() {
-			tabs[i].Label = cmp.Or(m.tool, ui.If(view.HasToday(p.Store.Plan), "Commands"), tabs[i].Label)
+			tabs[i].Label = cmp.Or(m.tool, ui.If(view.HasToday(p.Store.Plan.Document), "Commands"), tabs[i].Label)
 		}
 	}
 	return tabs
@@ -189,7 +189,7 @@ func (m *Menu) formatTabs(p *ui.Page) []view.Choice {
 
 // topicField edits the scenario's topic name.
 func topicField(p *ui.Page) ui.Node {
-	f := p.Store.Field("topic.name")
+	f := p.Store.Partition.Field("topic.name")
 	return ui.El("div.export-topic", ui.El("label", ui.Attrs{"for", topicID}, f.Label),
 		ui.El("input.text.mono", ui.Attrs{
 			"id", topicID, "type", "text", "name", f.Key, "data-text", "[" + p.Store.Text(f.Key) + "]", "placeholder", "not set", "spellcheck", "false",

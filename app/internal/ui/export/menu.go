@@ -110,7 +110,7 @@ func (m *Menu) items(p *ui.Page) []any {
 		hints[view.ExportCommand] = "of your what-ifs"
 	} else if p.Store.ShowsPlan() {
 		hints[view.ExportCommand] = "--create"
-		if view.HasToday(p.Store.Plan) {
+		if view.HasToday(p.Store.Plan.Document) {
 			hints[view.ExportCommand] = "and kafka-configs.sh"
 		}
 	}
@@ -136,7 +136,7 @@ func (m *Menu) Handle(p *ui.Page, e ui.Event) bool {
 		return true
 	}
 	if e.Act == view.ActExportBalanced {
-		p.Store.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced})
+		p.Store.Plan.SetFields("", view.Pair{Key: view.PlacementKey, Value: view.Balanced})
 		e.Act = view.ActExport
 	}
 	if !strings.HasPrefix(e.Act, "export-") {

@@ -59,21 +59,21 @@ func (c *content) reportRequest(p *ui.Page) view.Request {
 		for _, cause := range c.result.Causes {
 			lead = append(lead, cause.String())
 		}
-		r = p.Store.WithScannedSize(p.Store.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
+		r = p.Store.Handover.WithScannedSize(p.Store.Partition.Request(slices.Concat([]string{link.Try, link.TieredTopics, view.RunningTopic}, view.AskedKeys)...))
 		r.Options = r.Options.With(view.ReportLead, strings.Join(lead, "\n")).With(view.ReportLeader, string(c.result.Leader))
-		r = p.Store.WithScannedLog(r)
+		r = p.Store.Handover.WithScannedLog(r)
 	}
 	switch plan := p.TroubleOfPlan(); {
 	case plan != nil:
 		r.Options = r.Options.With(view.ReportWarning, strings.TrimSpace(fmt.Sprintf("The whole plan: %s. %s", plan.Headline, p.ScopeOfLog())))
-	case p.Store.ShowsPlan() && p.Store.PlanIsOfExample(), p.Store.ShowsScannedTopic() && p.Store.Running.Example:
+	case p.Store.ShowsPlan() && p.Store.Handover.PlanIsOfExample(), p.Store.Partition.ShowsScannedTopic() && p.Store.Running.Example:
 		r.Options = r.Options.With(view.ReportWarning, invented)
-	case p.Store.ShowsPlan() && len(p.Store.ExampleFields()) > 0:
-		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.Store.ExampleFigures(), "Some values are still those of the example.")+" "+invented)
+	case p.Store.ShowsPlan() && len(p.Store.Plan.ExampleFields()) > 0:
+		r.Options = r.Options.With(view.ReportWarning, cmp.Or(p.Store.Plan.ExampleFigures(), "Some values are still those of the example.")+" "+invented)
 	}
 	r.Options = append(slices.Clip(r.Options), reportDay())
 	switch {
-	case p.Store.ShowsScannedTopic(), p.Store.ShowsScannedLog():
+	case p.Store.Partition.ShowsScannedTopic(), p.Store.Handover.ShowsScannedLog():
 		r.Options = r.Options.With(view.ReportNoLink, "a link cannot hold a scan")
 	case c.link.NoLink != "":
 		r.Options = r.Options.With(view.ReportNoLink, c.link.NoLink)

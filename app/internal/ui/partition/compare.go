@@ -14,7 +14,7 @@ const actSwap = "swap"
 
 // comparison draws the settings that differ from the baseline, if there is one.
 func comparison(p *ui.Page, a *view.Answer) any {
-	if p.Store.Options.Get(link.Baseline) == "" {
+	if p.Store.Partition.Options.Get(link.Baseline) == "" {
 		return nil
 	}
 	side := func(class, label string, settings view.Pairs) ui.Node {
@@ -28,9 +28,9 @@ func comparison(p *ui.Page, a *view.Answer) any {
 
 func handleSwap(p *ui.Page, e ui.Event) bool {
 	if e.Act == actSwap {
-		baseline, _ := link.Parse(p.Store.Options.Get(link.Baseline))
-		current := cmp.Or(link.Encode(p.Store.Valid), view.DefaultLink) // an empty option would be no baseline
-		p.Store.Replace(link.State{Settings: baseline.Settings, Options: p.Store.Options.With(link.Baseline, current)})
+		baseline, _ := link.Parse(p.Store.Partition.Options.Get(link.Baseline))
+		current := cmp.Or(link.Encode(p.Store.Partition.Valid), view.DefaultLink) // an empty option would be no baseline
+		p.Store.Partition.Replace(link.State{Settings: baseline.Settings, Options: p.Store.Partition.Options.With(link.Baseline, current)})
 	}
 	return e.Act == actSwap
 }

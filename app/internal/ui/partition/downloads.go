@@ -42,7 +42,7 @@ func metadataCharts(p *ui.Page, lives *lifetimes) (charts []ui.Picture) {
 	today := p.Store.Shown(view.MetadataPanel).Data
 	switch {
 	case today == nil:
-	case p.Store.ValidTry() != "":
+	case p.Store.Partition.ValidTry() != "":
 		add("Metadata retention: Today", today.Lifetimes, today)
 		add("Orphaned data by restart time: Today", today.Curve, today)
 	default:

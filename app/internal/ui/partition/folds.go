@@ -16,8 +16,8 @@ const (
 
 // folds draws the findings, which start with more, and the details. log is nil in an embed that has a chart in its place.
 func (v *View) folds(p *ui.Page, a *view.Answer, log *view.Log, more any) ui.Node {
-	isTiered := p.Store.IsTiered() || p.Store.ViewName() == link.TieredView
-	p.OpenWhen(detailFold, p.Store.Text(link.Record) != "" || isTiered && !p.Store.IsTiered())
+	isTiered := p.Store.Partition.IsTiered() || p.Store.ViewName() == link.TieredView
+	p.OpenWhen(detailFold, p.Store.Text(link.Record) != "" || isTiered && !p.Store.Partition.IsTiered())
 	return ui.El("div.folds",
 		p.Fold(findingsFold, "Findings and assumptions", "With their sources", func() any { return []any{more, findings(p), assumptions(p, a, log)} }),
 		p.Fold(detailFold, "Partition in detail", "How the peak adds up, and the files at the cursor", func() any {
@@ -30,7 +30,7 @@ func (v *View) folds(p *ui.Page, a *view.Answer, log *view.Log, more any) ui.Nod
 }
 
 func findings(p *ui.Page) ui.Node {
-	found := p.Store.Use(view.FixesPanel, p.Store.Request())
+	found := p.Store.Use(view.FixesPanel, p.Store.Partition.Request())
 	if found.Stale {
 		return ui.Working()
 	}
@@ -54,7 +54,7 @@ func (v *View) detail(p *ui.Page, a *view.Answer, log *view.Log) []any {
 	if a.Overruled != nil {
 		return []any{nil, nil, ui.El("p.small", a.Overruled.Note)}
 	}
-	cursor := p.Store.CursorRequest()
+	cursor := p.Store.Partition.CursorRequest()
 	if log != nil {
 		cursor = v.player.request()
 		cursor.OfLog, cursor.Stage, cursor.Range = true, view.Stage{}, view.TimeRange{Preset: view.RangeCustom, Window: log.Window}

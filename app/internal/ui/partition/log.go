@@ -60,7 +60,7 @@ func (v *View) figure(p *ui.Page, result store.Result[view.Log], offers any) ui.
 			history = v.history(log)
 		}
 	}
-	return ui.El("figure.log#log", ui.Attrs{"aria-label", "The partition's files over time", "class", ui.If(result.Stale || !p.Store.IsValid(), "stale")},
+	return ui.El("figure.log#log", ui.Attrs{"aria-label", "The partition's files over time", "class", ui.If(result.Stale || !p.Store.Partition.IsValid(), "stale")},
 		v.part("p", view.PartWhy, ""), head,
 		ui.El("div", v.row(view.PartToday, view.PartWhy)).On("click", v.onSegment),
 		note, tried,
@@ -73,7 +73,7 @@ func (v *View) withoutLog(p *ui.Page, note string, offers any) ui.Node {
 }
 
 func (v *View) triedRow(p *ui.Page, trial *view.Trial, offers any) any {
-	shown := trial != nil && trial.Problem == "" && p.Store.ValidTry() != "" && v.player.frame.Parts[view.PartTry] != ""
+	shown := trial != nil && trial.Problem == "" && p.Store.Partition.ValidTry() != "" && v.player.frame.Parts[view.PartTry] != ""
 	var outcome, row any
 	if shown {
 		outcome, row = ui.El("p.outcome", v.part("span", view.PartTryTotal, ""), caution(trial)), v.row(view.PartTry, view.PartTryTotal)
@@ -89,7 +89,9 @@ func caution(t *view.Trial) any {
 
 // showsFixes reports whether there are fixes, and nothing else is tried. Beside another trial, they would seem to be that.
 func showsFixes(p *ui.Page, fixes []view.Action) bool {
-	return slices.ContainsFunc(fixes, func(fix view.Action) bool { return p.Store.ValidTry() == "" || p.Store.IsTried(link.Decode(fix.Value)) })
+	return slices.ContainsFunc(fixes, func(fix view.Action) bool {
+		return p.Store.Partition.ValidTry() == "" || p.Store.Partition.IsTried(link.Decode(fix.Value))
+	})
 }
 
 // offers draws the head of the tried row: a button for each fix, or else what is tried.
@@ -99,17 +101,17 @@ func offers(p *ui.Page, fixes []view.Action, stale bool) any {
 		return ui.Each(fixes, func(fix view.Action) ui.Node {
 			return fixButton(p, fix, stale, ui.If(fix.MayCost, strings.ReplaceAll(fix.Effect, " %", "\u00a0%")))
 		})
-	case p.Store.ValidTry() == "":
+	case p.Store.Partition.ValidTry() == "":
 		return ui.El("span.cap", "Enter a value under Try to compare it with today.")
 	}
-	return ui.Each(p.Store.Tried(), func(change view.Pair) ui.Node {
+	return ui.Each(p.Store.Partition.Tried(), func(change view.Pair) ui.Node {
 		return ui.El("code", view.EscapeBidi(change.Key+"="+view.Clip(cmp.Or(change.Value, "Not set"))))
 	})
 }
 
 // fixButton disables the fix of a stale brief, which was verified for other input. note follows its label, unless it is "".
 func fixButton(p *ui.Page, fix view.Action, stale bool, note string) ui.Node {
-	return ui.NotedButton(fix, note, "aria-pressed", ui.Bool(p.Store.IsTried(link.Decode(fix.Value))), "aria-disabled", ui.If(stale, "true"),
+	return ui.NotedButton(fix, note, "aria-pressed", ui.Bool(p.Store.Partition.IsTried(link.Decode(fix.Value))), "aria-disabled", ui.If(stale, "true"),
 		"aria-label", view.EscapeBidi(strings.TrimSpace(fmt.Sprintf("Try %s %s", fix.Label, note))), "title", fix.Effect)
 }
 
@@ -220,9 +222,9 @@ func (v *View) handleLog(p *ui.Page, e ui.Event) bool {
 		return false
 	case e.Act == view.ActFix && p.Embed == nil:
 		v.player.followTry()
-		return p.Store.TryFix(link.Decode(e.Value))
-	case e.Act == ui.ActInput && p.Store.Cursor == view.AutoCursor && v.player.frame != nil && !p.Store.CursorInLink() && e.Key == link.Record:
-		p.Store.Cursor = v.player.at // without a cursor, a link with a record means the peak
+		return p.Store.Partition.TryFix(link.Decode(e.Value))
+	case e.Act == ui.ActInput && p.Store.Partition.Cursor == view.AutoCursor && v.player.frame != nil && !p.Store.Partition.CursorInLink() && e.Key == link.Record:
+		p.Store.Partition.Cursor = v.player.at // without a cursor, a link with a record means the peak
 		return false
 	default:
 		return false
@@ -239,13 +241,13 @@ func (v *View) logPart(p *ui.Page, height int) any {
 		return v.figure(p, log, nil)
 	}
 	var tried any
-	if p.Store.ValidTry() != "" && p.Embed.Has(link.PartForm) { // the log alone has a frame without room for it
+	if p.Store.Partition.ValidTry() != "" && p.Embed.Has(link.PartForm) { // the log alone has a frame without room for it
 		tried = offers(p, nil, false)
 	}
 	figure := any(v.figure(p, log, tried))
 	if log.Data.Instance != nil && !v.player.hasRow() {
 		figure = instance(p, log, tried)
 	}
-	return ui.El("div.embedded-log", ui.Attrs{"class", ui.If(stale || !p.Store.IsValid(), "old")},
+	return ui.El("div.embedded-log", ui.Attrs{"class", ui.If(stale || !p.Store.Partition.IsValid(), "old")},
 		ui.El("div.headline#sentence", ui.Attrs{"data-verdict", result.Status}, ui.El("p.title", ui.Icon(result.Level), result.Headline)), figure)
 }

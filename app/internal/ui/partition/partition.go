@@ -24,7 +24,7 @@ const actAllFiles = "list"
 
 // embedded draws the view as the parts summary, inputs and details of an embedded page.
 func (v *View) embedded(p *ui.Page) ui.Layout {
-	answer := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))
+	answer := p.Store.Use(view.AnswerPanel, p.Store.Partition.Request(link.Baseline))
 	a := answer.Data
 	timeline := overruled(a)
 	if timeline == nil {
@@ -34,7 +34,7 @@ func (v *View) embedded(p *ui.Page) ui.Layout {
 		return ui.Layout{Top: []any{p.Result(nil, true), timeline}, Form: p.TrialForm()}
 	}
 	var tried any
-	if p.Store.ValidTry() != "" {
+	if p.Store.Partition.ValidTry() != "" {
 		tried = v.figure(p, v.player.use(p), offers(p, nil, false))
 	}
 	top, drawn := result(p, answer, a.Figures)
@@ -59,7 +59,7 @@ func overruled(a *view.Answer) any {
 
 // simulatedPart draws a part that shows the partition's own simulation. On a service that overrules it, the first such part says so.
 func (v *View) simulatedPart(p *ui.Page, name string) any {
-	a := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline)).Data
+	a := p.Store.Use(view.AnswerPanel, p.Store.Partition.Request(link.Baseline)).Data
 	switch hasChart := p.Embed.Has(link.PartChart); {
 	case a != nil && a.Overruled != nil && name == link.PartChart:
 		return overruled(a)
@@ -68,7 +68,7 @@ func (v *View) simulatedPart(p *ui.Page, name string) any {
 	case name == link.PartChart:
 		return v.timeline(p, "", p.Embed.Has(link.PartSegments))
 	case name == link.PartTable:
-		return ui.Table(p.Store.Use(view.TablePanel, p.Store.RangeRequest()).Data)
+		return ui.Table(p.Store.Use(view.TablePanel, p.Store.Partition.RangeRequest()).Data)
 	case hasChart: // it includes the segments
 		return nil
 	}
@@ -99,7 +99,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 		}
 		return v.logPart(p, inFrame)
 	case link.PartAnswer:
-		answer := p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))
+		answer := p.Store.Use(view.AnswerPanel, p.Store.Partition.Request(link.Baseline))
 		if answer.Data == nil {
 			return p.Result(nil, true)
 		}
@@ -109,7 +109,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 	case link.PartChart, link.PartSegments, link.PartTable:
 		return v.simulatedPart(p, name)
 	}
-	p.Store.Use(view.AnswerPanel, p.Store.Request(link.Baseline))                              // it marks the assumed values
+	p.Store.Use(view.AnswerPanel, p.Store.Partition.Request(link.Baseline))                    // it marks the assumed values
 	if log := p.Store.Shown(view.LogPanel); log.Data != nil && !p.Embed.Has(link.PartAnswer) { // which has the figures too
 		return []any{p.TrialForm(results(p, log)), popovers(p, log.Data.Today)}
 	}
@@ -119,12 +119,12 @@ func (v *View) Part(p *ui.Page, name string) any {
 // chartOptions are the options that change the chart.
 var chartOptions = append([]string{link.Baseline}, link.ServiceKeys...)
 
-func chartRequest(p *ui.Page) view.Request { return p.Store.RangeRequest(chartOptions...) }
+func chartRequest(p *ui.Page) view.Request { return p.Store.Partition.RangeRequest(chartOptions...) }
 
 func (v *View) timeline(p *ui.Page, title string, withSegments bool) ui.Node {
 	chart := p.Store.Use(view.ChartPanel, chartRequest(p))
 	data := ui.TimelineData{Title: title, Timeline: chart.Data, Stale: chart.Stale}
-	data.Cursor = p.Store.Use(view.CursorPanel, p.Store.CursorRequest(chartOptions...)).Data
+	data.Cursor = p.Store.Use(view.CursorPanel, p.Store.Partition.CursorRequest(chartOptions...)).Data
 	if withSegments {
 		data.Segments = p.Store.Use(view.SegmentsPanel, chartRequest(p)).Data
 	}
@@ -138,7 +138,7 @@ func result(p *ui.Page, answer store.Result[view.Answer], figures []view.Figure)
 }
 
 func breakdown(p *ui.Page, item string) ui.Node {
-	r := p.Store.Request()
+	r := p.Store.Partition.Request()
 	r.Item = item
 	b := p.Store.Use(view.BreakdownPanel, r)
 	if b.Data == nil {

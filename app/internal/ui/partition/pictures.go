@@ -21,11 +21,12 @@ func (v *View) pictures(p *ui.Page, log store.Result[view.Log], lives *lifetimes
 	if lives == nil {
 		return []any{instance(p, log, nil), v.figure(p, log, offers)}, withLog
 	}
-	if p.Store.Settings.IsSet("restart.all") && view.HasVolume(p.Store.Valid) { // as in a card, the question is what that restart orphans
+	if p.Store.Partition.Settings.IsSet("restart.all") && view.HasVolume(p.Store.Partition.Valid) { // as in a card, the question is what that restart orphans
 		return []any{nil, v.figure(p, log, offers), lives.draw(p)}, withLog
 	}
 	// The lifetimes need no throughput, so an illustration appears only to show a change or a chosen moment.
-	hasMoment := p.Store.ValidTry() != "" || p.Store.Cursor != view.AutoCursor || p.Store.Settings.IsSet("steps") || p.Store.Settings.IsSet("restart.all")
+	tab := p.Store.Partition
+	hasMoment := tab.ValidTry() != "" || tab.Cursor != view.AutoCursor || tab.Settings.IsSet("steps") || tab.Settings.IsSet("restart.all")
 	if log.Data != nil && log.Data.Illustration && !hasMoment {
 		return []any{lives.draw(p), v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}, charts
 	}
@@ -40,11 +41,11 @@ type lifetimes struct {
 
 // lifetimesOf chooses the chart of how long remote data and its metadata are kept. It returns nil unless that was asked, or is a risk.
 func lifetimesOf(p *ui.Page) *lifetimes {
-	if !p.Store.IsTiered() {
+	if !p.Store.Partition.IsTiered() {
 		return nil
 	}
 	check, isTried := tiered.Metadata(p), false
-	if p.Store.ValidTry() != "" && check.Data != nil {
+	if p.Store.Partition.ValidTry() != "" && check.Data != nil {
 		// As in the headline, a fix does not replace today's risk.
 		tried := triedMetadata(p)
 		if m := tried.Data; m != nil && m.Lifetimes.Height > 0 && (m.Brief.Level == view.Error || check.Data.Brief.Level != view.Error) {
@@ -52,7 +53,7 @@ func lifetimesOf(p *ui.Page) *lifetimes {
 		}
 	}
 	m := check.Data
-	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Store.Settings.IsSet(view.MetadataRetention) {
+	if m == nil || m.Lifetimes.Height == 0 || m.Brief.Level != view.Error && !p.Store.Partition.Settings.IsSet(view.MetadataRetention) {
 		return nil
 	}
 	return &lifetimes{check, isTried}
@@ -63,7 +64,7 @@ func (l *lifetimes) draw(p *ui.Page) ui.Node {
 	if l.isTried {
 		side = ui.El("b.pill", "Try")
 	}
-	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(l.check.Stale || !p.Store.IsValid(), "outdated-part")},
+	return ui.El("figure.log#lifetimes", ui.Attrs{"class", ui.If(l.check.Stale || !p.Store.Partition.IsValid(), "outdated-part")},
 		ui.El("div.lane-head", ui.El("p", side, "One segment, in the worst case")), ui.Chart(l.check.Data.Lifetimes))
 }
 
@@ -78,7 +79,7 @@ func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
 		tried = ui.El("div#instance-try", ui.Chart(*log.Try.Instance))
 		loss = caution(log.Try)
 	}
-	return ui.El("figure.log#instance", ui.Attrs{"class", ui.If(result.Stale || !p.Store.IsValid(), "outdated-part")},
+	return ui.El("figure.log#instance", ui.Attrs{"class", ui.If(result.Stale || !p.Store.Partition.IsValid(), "outdated-part")},
 		ui.El("div.lane-head", ui.El("p", ui.El("b.pill.today", "Today"), "Disk usage of the instance")),
 		ui.El("div#instance-today", ui.Chart(*log.Instance)),
 		ui.When(tried != nil || offers != nil,
@@ -87,5 +88,5 @@ func instance(p *ui.Page, result store.Result[view.Log], offers any) any {
 }
 
 func triesInstance(p *ui.Page, log *view.Log) bool {
-	return log.Try != nil && log.Try.Instance != nil && p.Store.ValidTry() != ""
+	return log.Try != nil && log.Try.Instance != nil && p.Store.Partition.ValidTry() != ""
 }

@@ -48,9 +48,9 @@ const (
 
 // request returns the request for a panel of the row.
 func (y *player) request() view.Request {
-	r := y.page.Store.Request(view.LogOptions...)
-	r.Options, r.Stage = r.Options.With(link.Try, y.page.Store.ValidTry()), y.stage
-	return y.page.Store.WithScannedLog(r)
+	r := y.page.Store.Partition.Request(view.LogOptions...)
+	r.Options, r.Stage = r.Options.With(link.Try, y.page.Store.Partition.ValidTry()), y.stage
+	return y.page.Store.Handover.WithScannedLog(r)
 }
 
 // logRequest returns the request for what is the same at any cursor and width.
@@ -68,7 +68,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if y.page = p; y.visit != p.Visits { // another link was opened
 		*y = player{page: p, stage: view.Stage{Width: y.stage.Width, Height: y.stage.Height}, frame: y.frame, painted: y.painted, visit: p.Visits}
 	}
-	if scenario := link.Encode(p.Store.Valid); scenario != y.scenario {
+	if scenario := link.Encode(p.Store.Partition.Valid); scenario != y.scenario {
 		y.scenario, y.stage.Zoom = scenario, view.Window{}
 	}
 	if y.frame != nil { // the first frame has every width, as in the prerendered page
@@ -77,7 +77,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	log := p.Store.Use(view.LogPanel, y.logRequest())
 
 	r := y.request()
-	r.Cursor, r.Range, r.Options = p.Store.Cursor, p.Store.Range, append(r.Options, p.Store.Options.Only(link.Record)...)
+	r.Cursor, r.Range, r.Options = p.Store.Partition.Cursor, p.Store.Partition.Range, append(r.Options, p.Store.Partition.Options.Only(link.Record)...)
 	frame := p.Store.Use(view.FramePanel, r)
 	p.Store.BeforeRender(view.FramePanel, r, y.arrive)
 	if frame.Data == nil || log.Data == nil {
@@ -97,7 +97,7 @@ func (y *player) use(p *ui.Page) store.Result[view.Log] {
 	if r.Stage.Width = 0; !frame.Stale {
 		y.answered = r
 	}
-	log.Stale = log.Stale || frame.Stale && p.Store.Cursor == view.AutoCursor && !store.SameRequest(r, y.answered)
+	log.Stale = log.Stale || frame.Stale && p.Store.Partition.Cursor == view.AutoCursor && !store.SameRequest(r, y.answered)
 	return log
 }
 
@@ -208,7 +208,7 @@ func (y *player) rest() {
 			return
 		}
 		y.moving = false
-		y.page.Store.PlaceCursor(y.at)
+		y.page.Store.Partition.PlaceCursor(y.at)
 		y.page.Announce("#" + view.PartClock + ", #" + view.PartWhy) //text:no
 	})
 }
@@ -264,7 +264,7 @@ func (y *player) showEffect() {
 
 // followTry prepares for another change. A cursor that the user or a link has set stays, but not one that a replay has left.
 func (y *player) followTry() {
-	if y.playing || y.isAtEffect() || y.page.Store.Cursor == view.AutoCursor && !y.moving {
+	if y.playing || y.isAtEffect() || y.page.Store.Partition.Cursor == view.AutoCursor && !y.moving {
 		y.rewind()
 	}
 }
@@ -272,5 +272,5 @@ func (y *player) followTry() {
 // rewind returns to the opening moment.
 func (y *player) rewind() {
 	y.playing, y.moving, y.glide, y.stage.Zoom = false, false, nil, view.Window{}
-	y.page.Store.Cursor = view.AutoCursor
+	y.page.Store.Partition.Cursor = view.AutoCursor
 }

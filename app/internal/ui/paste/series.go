@@ -24,8 +24,8 @@ var scopes = []view.Choice{{Value: store.PerTopic, Label: "The whole topic"}, {V
 // seriesReview is a series that waits for its topic.
 type seriesReview struct {
 	*view.SeriesPaste
-	into *store.Store // has the plan that takes it; nil on the Partition tab
-	row  string       // of the chosen topic, or "" until there is one
+	into *store.PlanTab // the plan that takes it; nil on the Partition tab
+	row  string         // of the chosen topic, or "" until there is one
 }
 
 func (d *Dialog) readSeries(files []view.File) {
@@ -44,9 +44,9 @@ func (d *Dialog) readSeries(files []view.File) {
 		r := &seriesReview{SeriesPaste: read}
 		switch {
 		case p.AtStart || p.Store.ShowsRunning():
-			r.into = store.New(nil)
+			r.into = store.New(nil).Plan
 		case p.Store.ShowsPlan():
-			r.into = p.Store
+			r.into = p.Store.Plan
 		}
 		r.preselect()
 		d.reading, d.series = false, r
@@ -72,16 +72,16 @@ func (r *seriesReview) preselect() {
 func (r *seriesReview) isNamed(row view.Row) bool { return row.Label() == r.Topic }
 
 func (r *seriesReview) topics() []view.Row {
-	if view.IsChange(r.into.Plan) {
-		return view.TopicsOf(r.into.Plan)
+	if view.IsChange(r.into.Document) {
+		return view.TopicsOf(r.into.Document)
 	}
-	return r.into.Plan.Topics
+	return r.into.Document.Topics
 }
 
 // growth returns the growth of the throughput that the series would end, or "". page is the store of the page.
 func (r *seriesReview) growth(page *store.Store) string {
 	if r.into == nil {
-		return page.PartitionGrowth()
+		return page.Partition.Growth()
 	} else if row, err := strconv.Atoi(r.row); err == nil {
 		return r.into.GrowthOf(row)
 	}
@@ -107,7 +107,7 @@ func (d *Dialog) seriesContent() ui.Node {
 	if growth := r.growth(d.Page.Store); growth != "" {
 		note = fmt.Sprintf("It replaces the topic's throughput and its peak. A series cannot grow, so the growth of %s no longer applies to this topic.", view.Clip(growth))
 	}
-	if r.into == d.Page.Store {
+	if r.into == d.Page.Store.Plan {
 		topic = ui.Cell(view.Field{Key: seriesTopic, Label: "Which topic is it for?", Choices: r.topicChoices(), Text: r.row})
 	} else if r.into != nil {
 		note, use = "", fmt.Sprintf("Plan %s", cmp.Or(view.Clip(r.Topic), "this topic")) //text:yes
@@ -133,7 +133,7 @@ func (d *Dialog) handleSeries(e ui.Event) bool {
 	case e.Act != actUseSeries:
 		return false
 	case r.into == nil:
-		d.Page.Store.UsePartitionSeries(r.PastedSeries)
+		d.Page.Store.Partition.UseSeries(r.PastedSeries)
 		d.Close()
 	case r.row == "":
 		d.Page.Focus(seriesTopic)

@@ -54,7 +54,7 @@ func (v *View) toggleFix(value string) {
 		}
 	}
 	before, fields := p.Store.Revision, link.Decode(value)
-	if p.Store.SetFields("", fields...); p.Store.Revision != before {
+	if p.Store.Plan.SetFields("", fields...); p.Store.Revision != before {
 		v.tried = triedFix{value, fields, alternatives, way, p.Store.Revision}
 	}
 }
@@ -129,7 +129,7 @@ func (v *View) folds() any {
 		return nil
 	}
 	const title = "Findings and assumptions"
-	p.OpenWhen(detailID, len(p.Store.Plan.Cluster.Only(link.QuestionKeys...)) > 0)
+	p.OpenWhen(detailID, len(p.Store.Plan.Document.Cluster.Only(link.QuestionKeys...)) > 0)
 	var detail any
 	if a.Limits == nil && (v.service.Scope != view.ReservedStorage && !v.showsCourse() || p.IsOpen(detailID)) { // a reservation has no disks
 		detail = p.Fold(detailID, "Disks in detail", ui.If(a.Cases != nil, "The contents and the peak of each disk"), v.detail)

@@ -300,20 +300,20 @@ func (v *View) handleChange(e ui.Event) bool {
 	p := v.page
 	switch row, key := view.ParseField(e.Key); {
 	case e.Act == actKind && e.Value == runningCluster:
-		p.Store.PlanChange()
+		p.Store.Plan.SwitchToChange()
 	case e.Act == actKind:
-		p.Store.PlanNewCluster()
+		p.Store.Plan.SwitchToNewCluster()
 	case v.change == nil:
 		return false
 	case e.Act == actClearExample:
-		p.Store.ClearExample()
+		p.Store.Plan.ClearExample()
 		p.AfterRender(func() {
 			if !browser.IsInField() { // after a click before the program ran, the user may have gone on to type
 				browser.Focus(view.ColumnID(view.TodayField("brokers")))
 			}
 		})
 	case e.Act == actRestore:
-		p.Store.Enter(e.Key, "")
+		p.Store.Plan.Enter(e.Key, "")
 		p.Focus(view.ColumnID(e.Key))
 	case key == anotherSetting:
 		if e.Act == ui.ActInput && e.Value != "" {

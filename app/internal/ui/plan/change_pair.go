@@ -56,8 +56,8 @@ func (v *View) pair(row int, key, label, fallback string) pair {
 	case v.change.ForAll(row, key) != "":
 		p.Try.Note = fmt.Sprintf("instead of %s", view.Clip(v.change.ForAll(row, key)))
 	}
-	if v.page.Store.IsSolved(name) {
-		p.Try.Look, p.Try.Placeholder = tried+" "+solving, v.page.Store.Solved.Get(name)
+	if v.page.Store.Plan.IsSolved(name) {
+		p.Try.Look, p.Try.Placeholder = tried+" "+solving, v.page.Store.Plan.Solved.Get(name)
 		p.Try.Note = ui.If(e.Try != "" && e.Try != p.Try.Placeholder, "not used")
 	}
 	// No change alters what today's data is.

@@ -18,7 +18,7 @@ func (v *View) followFiles() {
 	if len(v.plan.Files) == 0 && v.change == nil || v.change != nil && v.change.IsTyped() {
 		return
 	}
-	r := v.page.Store.PlanRequest()
+	r := v.page.Store.Plan.Request()
 	r.Plan = nil
 	if brokers := v.page.Store.Use(view.FileDefaultsPanel, r); !brokers.Stale {
 		v.partitionsOfFiles = brokers.Data.Only("num.partitions")

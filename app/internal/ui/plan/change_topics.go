@@ -234,13 +234,13 @@ func (v *View) ratePair(row int) pair {
 	result := v.answer.Topics[v.plan.Topics[row].Label()]
 	p := v.pair(row, store.PerTopic, labels[store.PerTopic], result.RateToday)
 	p.Try.UnitOf = cmp.Or(p.Entry.Today, result.RateToday, p.Try.UnitOf)
-	factor := view.Clip(cmp.Or(v.page.Store.Solved.Get(view.FactorKey), v.page.Store.Text(view.FactorKey)))
+	factor := view.Clip(cmp.Or(v.page.Store.Plan.Solved.Get(view.FactorKey), v.page.Store.Text(view.FactorKey)))
 	var notes []string
 	if result.Rate != "" && (view.IsFactor(p.Entry.Try) || view.InRecords(p.Entry.Try)) {
 		notes = append(notes, "= "+result.Rate)
 	}
 	switch {
-	case v.page.Store.IsSolved(p.Try.Key):
+	case v.page.Store.Plan.IsSolved(p.Try.Key):
 		return p
 	case factor == "" || !v.change.Exists(row):
 	case v.change.HasOwnRate(row):
@@ -350,7 +350,7 @@ func (v *View) removedRows() (rows []int) {
 		v.topicsToday = v.plan.Baseline.Topics
 		return v.change.Removed()
 	}
-	r := v.page.Store.PlanRequest()
+	r := v.page.Store.Plan.Request()
 	r.Plan, v.topicsToday = nil, nil
 	if shown := v.page.Store.Use(view.FileTopicsPanel, r); !shown.Stale {
 		v.topicsToday = *shown.Data
@@ -383,7 +383,7 @@ func (v *View) handleChangedTopics(e ui.Event) bool {
 	case e.Act == actAddTopic:
 		row := len(view.TopicsOf(v.plan))
 		t.kept[row], t.opened[row], t.touched = true, true, true
-		p.Store.AddTopic()
+		p.Store.Plan.AddTopic()
 		// Until something describes today's data, a topic is more likely one of today's.
 		field := view.RowField(row, store.PerTopic)
 		if v.change.IsTyped() && row == 0 && p.Store.Text(view.UsedKey) == "" {
@@ -393,10 +393,10 @@ func (v *View) handleChangedTopics(e ui.Event) bool {
 	case e.Act == actExpandTopic:
 		t.expanded[index] = !t.expanded[index]
 	case e.Act == actRestoreTopic && slices.Contains(v.removedRows(), index):
-		p.Store.RestoreTopic(v.topicsToday, index)
+		p.Store.Plan.RestoreTopic(v.topicsToday, index)
 		p.Focus(actAddTopic)
 	case e.Act == actForgetTopic && slices.Contains(v.change.Removed(), index):
-		p.Store.ForgetTopic(index)
+		p.Store.Plan.ForgetTopic(index)
 		p.Focus(actAddTopic)
 	default:
 		return false

@@ -10,7 +10,7 @@ const detailID = "disk-detail"
 
 func (v *View) detail() any {
 	p := v.page
-	response := p.Store.Use(view.PlanDetailPanel, p.Store.PlanRequest())
+	response := p.Store.Use(view.PlanDetailPanel, p.Store.Plan.Request())
 	d := response.Data
 	if d == nil {
 		return ui.Working()

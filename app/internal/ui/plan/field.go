@@ -112,13 +112,13 @@ func (v *View) field(row int, key, label, fallback string) field {
 		f.Note = strings.TrimPrefix(f.Note+", "+fmt.Sprintf("%s today", view.Clip(was)), ", ")
 	}
 	switch {
-	case p.Store.IsSolved(name) && (key != store.Messages || f.Text != ""):
+	case p.Store.Plan.IsSolved(name) && (key != store.Messages || f.Text != ""):
 		f.Look = solving
-		f.Solution = p.Store.Solved.Get(view.FieldName(row, setting))
+		f.Solution = p.Store.Plan.Solved.Get(view.FieldName(row, setting))
 		f.Placeholder = cmp.Or(today.Get(key), "see answer")
 		switch own := cmp.Or(f.Text, today.Get(key)); {
 		case f.Solution != "" && f.Solution == cmp.Or(entered.Get(setting), own):
-		case len(p.Store.Solved) > 1 && f.Solution != "": // the headline cannot name them all
+		case len(p.Store.Plan.Solved) > 1 && f.Solution != "": // the headline cannot name them all
 			f.Note = "→ " + f.Solution
 		case own != "":
 			f.Note = "not used"

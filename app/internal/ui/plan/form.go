@@ -123,7 +123,7 @@ func (v *View) storageFields() (fields []field) {
 func (v *View) survive() field {
 	const nothing = "nothing" //text:yes
 	losses := []view.Choice{{Value: "none", Label: nothing}, {Value: "broker", Label: "a broker"}, {Value: "rack", Label: "a rack"}}
-	if v.page.Store.HasOneBroker() && v.page.Store.Text(link.Survive) == "" {
+	if v.page.Store.Plan.HasOneBroker() && v.page.Store.Text(link.Survive) == "" {
 		losses = losses[:1]
 	}
 	return v.option(link.Survive, "Survive losing", "none").withChoices(losses)

@@ -55,7 +55,7 @@ func (v *View) handleOverrides(e ui.Event) bool {
 	for i := range changes {
 		changes[i].Key = view.FieldName(row, changes[i].Key)
 	}
-	v.page.Store.SetFields(e.Key, changes...)
+	v.page.Store.Plan.SetFields(e.Key, changes...)
 	return true
 }
 

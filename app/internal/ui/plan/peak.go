@@ -20,8 +20,8 @@ type dayNote struct {
 
 func (v *View) dayOf(row int) (view.Day, bool) {
 	topic := v.plan.Topics[row]
-	throughput := cmp.Or(v.page.Store.Solved.Get(view.RowField(row, store.PerTopic)), topic.Settings.Get(store.PerTopic))
-	return view.DayOf(throughput, cmp.Or(v.page.Store.Solved.Get(view.RowField(row, peak)), v.applied(topic, peak)), v.applied(topic, peakHours))
+	throughput := cmp.Or(v.page.Store.Plan.Solved.Get(view.RowField(row, store.PerTopic)), topic.Settings.Get(store.PerTopic))
+	return view.DayOf(throughput, cmp.Or(v.page.Store.Plan.Solved.Get(view.RowField(row, peak)), v.applied(topic, peak)), v.applied(topic, peakHours))
 }
 
 func (v *View) dayNote(row int) (n dayNote) {
@@ -40,7 +40,7 @@ func (v *View) dayNote(row int) (n dayNote) {
 		return dayNote{Text: view.Plain("With a daily peak, the throughput applies to the other hours. It is not the daily average.")}
 	}
 	n.Text = view.Sprintf("The daily average is %s, because %s applies to the other %s.", view.Strong(day.Average), day.OffPeak, day.OtherHours.String())
-	isTyped := !v.page.Store.IsSolved(view.RowField(row, store.PerTopic))
+	isTyped := !v.page.Store.Plan.IsSolved(view.RowField(row, store.PerTopic))
 	if day.Rest != "" && isTyped && v.page.Embed == nil {
 		n.AsAverage = view.Action{Label: fmt.Sprintf("Use %s as the average", day.OffPeak), Act: actAverage, Value: ui.Int(row)}
 	}
@@ -53,6 +53,6 @@ func (n dayNote) draw() any {
 
 // useAsAverage declares a topic's throughput to be its daily average.
 func (v *View) useAsAverage(row int) {
-	v.page.Store.SetFields("", view.Pair{Key: view.RowField(row, peakIncluded), Value: "true"})
+	v.page.Store.Plan.SetFields("", view.Pair{Key: view.RowField(row, peakIncluded), Value: "true"})
 	v.page.Focus(fieldID(row, store.PerTopic))
 }

@@ -30,7 +30,7 @@ type View struct {
 	topicsToday   []view.Row
 	changedRows   []int
 	isChanged     bool       // the column Try is not empty
-	example       view.Pairs // see [store.Store.ExampleFields]
+	example       view.Pairs // see [store.PlanTab.ExampleFields]
 
 	answer   *view.Plan // the last one; empty if these topics have never had any
 	outdated bool       // answer is not for the current input
@@ -62,13 +62,13 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 	if !response.Stale { // earlier problems may be about text that is gone
 		v.problems = append(v.problems, response.Data.Problems...)
 	}
-	v.example = p.Store.ExampleFields()
+	v.example = p.Store.Plan.ExampleFields()
 	if v.change != nil {
 		v.problems = v.atColumns(v.problems)
 		v.isChanged = v.changedRows != nil || v.hasOwnChange(view.ClusterRow) || p.Store.Text(link.ClusterSteps) != "" || v.removedRows() != nil
 	}
 	if v.outdated = response.Stale || v.problems != nil; !v.outdated {
-		v.answer, p.Store.Solved, p.Store.Counts = response.Data, response.Data.Solved, response.Data.Counts
+		v.answer, p.Store.Plan.Solved, p.Store.Plan.Counts = response.Data, response.Data.Solved, response.Data.Counts
 		v.answered, v.rowsOf = v.answer.Headline != nil, v.rowsVersion
 	} else if v.problems != nil && v.rowsOf != v.rowsVersion { // the last answer is about other topics
 		v.answer, v.rowsOf = &view.Plan{}, v.rowsVersion
@@ -99,35 +99,35 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 
 // follow brings the view up to date with the input. Another plan starts afresh, but can be compared with the pinned one.
 func (v *View) follow(p *ui.Page) {
-	if v.plan == p.Store.Plan {
+	if v.plan == p.Store.Plan.Document {
 		return
 	}
-	if v.page == nil || v.planID != p.Store.PlanID && v.rowsVersion != p.Store.RowsVersion || view.IsChange(p.Store.Plan) != (v.change != nil) {
+	if v.page == nil || v.planID != p.Store.Plan.ID && v.rowsVersion != p.Store.Plan.RowsVersion || view.IsChange(p.Store.Plan.Document) != (v.change != nil) {
 		p.OpenWhen(ui.OtherSettingsID, false)
 		p.SetOpen(ui.OtherSettingsID, v.page == nil && p.IsOpen(ui.OtherSettingsID))
 		*v = View{page: p, answer: &view.Plan{}, atField: map[string]bool{}, table: newTableState("", firstRows)}
-	} else if v.rowsVersion != p.Store.RowsVersion {
+	} else if v.rowsVersion != p.Store.Plan.RowsVersion {
 		v.table, v.draft = newTableState(v.table.filter, v.table.limit), draft{}
 	}
 	if v.draft.problems == nil { // a prompt that was not answered
 		v.draft = draft{}
 	}
-	v.plan, v.planID, v.rowsVersion = p.Store.Plan, p.Store.PlanID, p.Store.RowsVersion
+	v.plan, v.planID, v.rowsVersion = p.Store.Plan.Document, p.Store.Plan.ID, p.Store.Plan.RowsVersion
 	v.outdated = true // until the next render
-	v.defaults, v.partitionsOfFiles, v.missing = store.TopicDefaults(p.Store.Plan), nil, nil
-	v.service, v.grows = view.ServiceOf(p.Store.Plan.Cluster), p.Store.Plan.Grows() || view.HasDiskGrowth(p.Store.Plan)
-	v.checkUnits(view.ClusterRow, p.Store.Plan.Cluster.Without(p.Store.Plan.Question))
-	v.change, v.changedRows = view.ChangeOf(p.Store.Plan), nil
+	v.defaults, v.partitionsOfFiles, v.missing = store.TopicDefaults(p.Store.Plan.Document), nil, nil
+	v.service, v.grows = view.ServiceOf(p.Store.Plan.Document.Cluster), p.Store.Plan.Document.Grows() || view.HasDiskGrowth(p.Store.Plan.Document)
+	v.checkUnits(view.ClusterRow, p.Store.Plan.Document.Cluster.Without(p.Store.Plan.Document.Question))
+	v.change, v.changedRows = view.ChangeOf(p.Store.Plan.Document), nil
 	if v.change != nil {
 		v.followChange()
 		return
 	}
-	for i, row := range p.Store.Plan.Topics {
+	for i, row := range p.Store.Plan.Document.Topics {
 		v.checkUnits(i, row.Settings)
 		switch key := store.MissingRetention(row, v.defaults); {
 		case key == view.MeasuredRetention:
 			v.missing = append(v.missing, view.Problem{Field: view.RowField(i, key), Text: "Enter the retention that the topic had when you measured its size."})
-		case key != "" && p.Store.Plan.Question != "retention":
+		case key != "" && p.Store.Plan.Document.Question != "retention":
 			v.missing = append(v.missing, view.Problem{Field: view.RowField(i, key), Text: "Enter the retention to plan for. It may be the measured one."})
 		}
 	}
@@ -185,7 +185,7 @@ func (v *View) isCausedByTry(p view.Problem) bool {
 // checkUnits asks for a unit that is missing or ambiguous. A link may mean 7 ms, but a user who types retention.ms=7 does not.
 func (v *View) checkUnits(row int, settings view.Pairs) {
 	for _, s := range settings {
-		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && (v.answered || v.page.Store.LacksUnit()) {
+		if problem := store.UnitProblem(s.Key, s.Value); problem != "" && (v.answered || v.page.Store.Plan.LacksUnit()) {
 			v.missing = append(v.missing, view.Problem{Field: view.FieldName(row, s.Key), Text: problem})
 		}
 	}
@@ -232,14 +232,14 @@ func (v *View) Handle(p *ui.Page, e ui.Event) bool {
 // enter takes the new text of a field.
 func (v *View) enter(e ui.Event) {
 	p := v.page
-	changesQuestion := p.Store.IsSolved(e.Key)
-	p.Store.Enter(e.Key, e.Value)
+	changesQuestion := p.Store.Plan.IsSolved(e.Key)
+	p.Store.Plan.Enter(e.Key, e.Value)
 	if e.Key == link.Survive {
 		v.shownCase = ""
 	}
 	// The browser has drawn typed text. A cleared field needs its default, and a choice may enable other fields.
 	isTyped := e.Value != "" && browser.Attribute(e.DOM.Get("target"), "type") == "text"
-	if isTyped && !changesQuestion && p.Store.Use(view.PlanPanel, p.Store.PlanRequest()).Stale {
+	if isTyped && !changesQuestion && p.Store.Use(view.PlanPanel, p.Store.Plan.Request()).Stale {
 		v.awaitAnswer()
 	}
 }
@@ -262,7 +262,7 @@ func (v *View) step(e ui.Event) {
 	}
 	e.Value = cmp.Or(e.Value, browser.Attribute(e.DOM.Get("target"), "placeholder"))
 	if value, ok := ui.SteppedValue(e); ok {
-		v.page.Store.Enter(field, value)
+		v.page.Store.Plan.Enter(field, value)
 	}
 }
 

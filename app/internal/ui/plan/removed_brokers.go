@@ -41,7 +41,7 @@ func listOfIDs(ids []int32) string {
 // racksQuestion asks for the racks that the headline of a removal assumes, or is nil. After a "No", it stays, so that it can be changed.
 func (v *View) racksQuestion() any {
 	p, a := v.page, v.answer
-	hasNone := p.Store.Text(link.Racks) == ui.NoRacks && !view.HasSnapshot(p.Store.Plan.Files)
+	hasNone := p.Store.Text(link.Racks) == ui.NoRacks && !view.HasSnapshot(p.Store.Plan.Document.Files)
 	if a.Removed == nil || !a.NeedsRacks && !hasNone || !p.HasForm() || p.Store.IsLocked(link.Racks) {
 		return nil
 	}

@@ -25,7 +25,7 @@ func (v *View) hasSteps() bool { return v.page.Store.Text(link.ClusterSteps) != 
 // steps draws the scheduled changes. The fields of each are its kind, its day and its arguments.
 func (v *View) steps() ui.Node {
 	var kinds []view.Choice
-	for _, kind := range v.page.Store.StepKinds() {
+	for _, kind := range v.page.Store.Plan.StepKinds() {
 		kinds = append(kinds, view.Choice{Value: kind.Name, Label: kind.Label})
 	}
 	var rows []ui.Node
@@ -63,7 +63,7 @@ func (v *View) handleSteps(e ui.Event) bool {
 	switch {
 	case e.Act == actAddStep:
 		p.Focus(ui.ElementID(link.FieldName(link.ClusterSteps, len(steps), 0)))
-		steps = append(steps, p.Store.NewStep(e.Value, "10"))
+		steps = append(steps, p.Store.Plan.NewStep(e.Value, "10"))
 	case e.Act == actRemoveStep:
 		row, _ = strconv.Atoi(e.Value)
 		p.Focus(actAddStep)
@@ -74,7 +74,7 @@ func (v *View) handleSteps(e ui.Event) bool {
 	case e.Act != ui.ActInput || !isField || err != nil || row >= len(steps):
 		return false
 	case column == 0:
-		steps[row] = p.Store.NewStep(e.Value, steps[row].Day)
+		steps[row] = p.Store.Plan.NewStep(e.Value, steps[row].Day)
 	case column == 1:
 		steps[row].Day = e.Value
 	case column-2 < len(steps[row].Args):
@@ -82,9 +82,9 @@ func (v *View) handleSteps(e ui.Event) bool {
 	}
 	if changed := (view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps(steps)}); e.Act == actAddStep {
 		v.shownCase = ""
-		p.Store.SolveFor(view.Fit, changed) // only that question follows scheduled changes
+		p.Store.Plan.SolveFor(view.Fit, changed) // only that question follows scheduled changes
 	} else {
-		p.Store.SetFields(e.Key, changed)
+		p.Store.Plan.SetFields(e.Key, changed)
 	}
 	return true
 }

@@ -239,7 +239,7 @@ func (v *View) row(row int) ui.Node {
 // seriesLine returns the line for the text of a field with a series.
 func (v *View) seriesLine(field, text string) ui.SeriesLine {
 	return ui.SeriesLine{Series: view.SeriesOf(text), Field: ui.If(!v.page.Store.IsLocked(view.SeriesKey), field),
-		IsExempt: text != "" && v.page.Store.GrowthOf(store.NewRow) != ""}
+		IsExempt: text != "" && v.page.Store.Plan.GrowthOf(store.NewRow) != ""}
 }
 
 // hasOnlyColumns reports whether none of the other fields of a row can be shown or in use. Most rows of a large plan then
@@ -253,7 +253,7 @@ func (v *View) hasOnlyColumns(row int) bool {
 		return false
 	}
 	prefix := view.RowField(row, "")
-	return !slices.ContainsFunc(v.page.Store.Solved, func(p view.Pair) bool { return strings.HasPrefix(p.Key, prefix) })
+	return !slices.ContainsFunc(v.page.Store.Plan.Solved, func(p view.Pair) bool { return strings.HasPrefix(p.Key, prefix) })
 }
 
 func drawRow(d rowFields) ui.Node {

@@ -26,7 +26,7 @@ type waiting struct {
 // response requests both parts of the answer, and returns the one to draw.
 func (v *View) response() store.Result[view.Plan] {
 	p, w := v.page, &v.wait
-	request := p.Store.PlanRequest()
+	request := p.Store.Plan.Request()
 	response := p.Store.Use(view.PlanPanel, request)
 	if response.Stale {
 		return response

@@ -13,7 +13,7 @@ import (
 func (v *View) updateRemedy(s *state) {
 	s.remedy.Stale = true
 	if s.Running != nil && s.HasForecast && !s.stale && s.mayHaveRemedy() {
-		if s.remedy = s.page.Store.Use(view.RemedyPanel, s.page.Store.RunningRequest()); !s.remedy.Stale {
+		if s.remedy = s.page.Store.Use(view.RemedyPanel, s.page.Store.Running.Request()); !s.remedy.Stale {
 			v.remedy = s.remedy.Data
 		}
 	}

@@ -99,7 +99,7 @@ func (s *state) freeOptions() any {
 	p := s.page
 	result := store.Result[view.FreeSpace]{Stale: true}
 	if !s.forecast.Stale && s.problems == nil {
-		result = p.Store.Use(view.FreeSpacePanel, p.Store.FreeRequest())
+		result = p.Store.Use(view.FreeSpacePanel, p.Store.Running.FreeRequest())
 	}
 	free := cmp.Or(result.Data, &view.FreeSpace{})
 	var options []any

@@ -128,7 +128,7 @@ func removeButton(file string) ui.Node {
 // brokerChoice draws the menu of the brokers that an output may be from. A guess is an entry of its own, so that choosing the
 // same broker confirms it.
 func brokerChoice(p *ui.Page, o view.Output, place string) ui.Node {
-	chosen := p.Store.ChosenBroker(o.Key)
+	chosen := p.Store.Running.ChosenBroker(o.Key)
 	choices := []view.Choice{{Label: "Which broker?"}}
 	switch {
 	case chosen == "" && o.Guessed:
@@ -147,9 +147,9 @@ func (in *input) handleOutput(p *ui.Page, e ui.Event) bool {
 	index, _ := strconv.Atoi(e.Value)
 	switch {
 	case e.Act == ui.ActInput && isBroker:
-		p.Store.SetBroker(key, e.Value)
+		p.Store.Running.SetBroker(key, e.Value)
 	case e.Act == actRemoveFile:
-		p.Store.RemoveFromRunning(e.Key)
+		p.Store.Running.Remove(e.Key)
 	case e.Act != actSelectLines && e.Act != actRemoveOutput:
 		return false
 	case index >= len(in.outputs):
@@ -158,7 +158,7 @@ func (in *input) handleOutput(p *ui.Page, e ui.Event) bool {
 		in.open, in.current = true, o.FirstLine
 		p.AfterRender(func() { browser.SelectLines(textID, o.FirstLine, o.LastLine) })
 	case in.outputsID == p.Store.Running.FilesID: // otherwise its lines may have moved
-		p.Store.RemoveOutput(in.outputs[index])
+		p.Store.Running.RemoveOutput(in.outputs[index])
 	}
 	return true
 }

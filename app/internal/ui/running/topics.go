@@ -58,7 +58,7 @@ func (v *View) topicTable(s *state) []any {
 	rows := ui.Each(s.Topics, func(t view.RunningTopicRow) ui.Node {
 		row := topicRow{RunningTopicRow: t, Has: has, RetentionField: s.editable(t.Retention, fmt.Sprintf("Retention time of %s", t.Name)),
 			ThroughputField: s.editable(t.Throughput, fmt.Sprintf("Write throughput of %s", t.Name))}
-		row.Log = "#" + s.page.Store.ScannedAddress(t.Rank)
+		row.Log = "#" + s.page.Store.Running.ScannedAddress(t.Rank)
 		if t.NeedsKeys {
 			row.KeysField = s.editable(view.Editable{Key: t.Name + ":topic.keys", Text: "Distinct keys"}, fmt.Sprintf("Distinct keys of %s", t.Name))
 		}

@@ -113,7 +113,7 @@ func (s *state) servicesButton() any {
 func (s *state) services() ui.Node {
 	p := s.page
 	return p.Dialog(actServices, "Managed services", func() any {
-		check := p.Store.Use(view.ServicesPanel, p.Store.RunningRequest())
+		check := p.Store.Use(view.ServicesPanel, p.Store.Running.Request())
 		if check.Stale {
 			return ui.Working()
 		}

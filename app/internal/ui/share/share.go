@@ -56,7 +56,7 @@ func (d *Dialog) Render(p *ui.Page, result *view.Result) ui.Node {
 		}
 		return []any{
 			problemNotice(p),
-			ui.When(p.Store.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
+			ui.When(p.Store.Partition.ShowsScannedTopic(), ui.Notice(view.Noticef(view.Info, "A link holds the name and the settings of this topic, and of any that share its metadata. It does not hold the scanned log."))),
 			exampleNotice(p),
 			snippet(linkID, "Link", "The scenario is in the part after the #, which is never sent to a server.", address, 2),
 			ui.El("div.choices", ui.El("h3", "Figure for your documentation"), d.themeChoices()),
@@ -77,7 +77,7 @@ func problemNotice(p *ui.Page) any {
 
 // exampleNotice names the values that are not the user's own. No link or figure marks them.
 func exampleNotice(p *ui.Page) any {
-	figures := p.Store.ExampleFigures()
+	figures := p.Store.Plan.ExampleFigures()
 	return ui.When(p.Store.ShowsPlan() && figures != "", ui.El("div#share-example",
 		ui.Notice(view.Noticef(view.Warning, "%s Your readers will take these values for your cluster's.", view.Strong(figures)))))
 }
@@ -96,7 +96,7 @@ func (d *Dialog) withoutLink(p *ui.Page, result *view.Result, shared store.Share
 			view.Strong("A link cannot hold all that the files say or leave open."))
 	case shared.Differs:
 		notice = view.Noticef(view.Warning, "%s Send the plan's file, or this report.", view.Strong("A link would open another answer."))
-	case view.IsKeepable(p.Store.Plan) || !p.Store.ShowsFiles():
+	case view.IsKeepable(p.Store.Plan.Document) || !p.Store.ShowsFiles():
 		notice = view.Noticef(view.Warning, "%s Send its file, or this report.", view.Strong("This plan is too large for a link."))
 	default:
 		notice = view.Noticef(view.Warning, "%s Its reader would see another cluster. Send the plan's file, or this report.",
@@ -129,8 +129,8 @@ func (d *Dialog) figure(p *ui.Page, shared store.SharedLink) store.Result[view.C
 		d.link, d.fields = shared.Fragment, nil
 	}
 	r := p.Store.CardRequest(shared, d.theme)
-	if p.Store.Cursor != view.AutoCursor && !p.Store.ShowsScannedTopic() {
-		r.Options = r.Options.With(link.At, p.Store.Cursor.Text())
+	if p.Store.Partition.Cursor != view.AutoCursor && !p.Store.Partition.ShowsScannedTopic() {
+		r.Options = r.Options.With(link.At, p.Store.Partition.Cursor.Text())
 	}
 	r.Options = r.Options.With(view.CardSite, browser.SiteURL()).With(view.CardFields, strings.Join(d.fields, ","))
 	return p.Store.Use(view.CardPanel, r)

@@ -124,13 +124,13 @@ func TestExampleNeverPassesForTheUsersCluster(t *testing.T) {
 func TestSwitchLosesNothing(t *testing.T) {
 	t.Parallel()
 	v := withOrders(t).fill("today:disk.used=40 brokers=8").click("Add a topic").fill("topics.1.topic.produce=1")
-	change := v.Page.Store.Plan
+	change := v.Page.Store.Plan.Document
 	assert.Equal(t, "6", v.click("New cluster").shows("brokers"))
-	assert.True(t, v.click("Change a running cluster").Page.Store.Plan.Equal(*change))
+	assert.True(t, v.click("Change a running cluster").Page.Store.Plan.Document.Equal(*change))
 	v.Page.Store.Undo()
-	assert.Nil(t, v.Page.Store.Plan.Baseline)
+	assert.Nil(t, v.Page.Store.Plan.Document.Baseline)
 	v.Page.Store.Undo()
-	assert.Same(t, change, v.Page.Store.Plan)
+	assert.Same(t, change, v.Page.Store.Plan.Document)
 }
 
 func TestNewMeasurementWithdrawsTheConfirmation(t *testing.T) {
@@ -164,10 +164,10 @@ func TestFixesAndSolutionsFillInTry(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			v := start(t)
-			today, tried := v.Page.Store.Plan.Baseline, v.Page.Store.Link()
+			today, tried := v.Page.Store.Plan.Document.Baseline, v.Page.Store.Link()
 			assertFits := func(v *visitor, step string) {
 				assert.Regexp(t, `^([67]\d|80) %`, v.usage(), "%s: %s %v", step, v.text("sentence"), v.errors())
-				assert.True(t, today.Equal(*v.Page.Store.Plan.Baseline), step)
+				assert.True(t, today.Equal(*v.Page.Store.Plan.Document.Baseline), step)
 			}
 			fixes := v.find(func(c control) bool { return c.attribute("data-act") == view.ActFix })
 			require.GreaterOrEqual(t, len(fixes), 2)
@@ -200,9 +200,9 @@ func TestRemovalsOfAReleasedLinkCanBeRestored(t *testing.T) {
 	for range 4 {
 		v.click("Restore")
 	}
-	restored := *v.Page.Store.Plan
+	restored := *v.Page.Store.Plan.Document
 	restored.Baseline = nil
-	assert.True(t, restored.Equal(*v.Page.Store.Plan.Baseline))
+	assert.True(t, restored.Equal(*v.Page.Store.Plan.Document.Baseline))
 }
 
 func TestRowForTheUsageInAReleasedLinkHoldsAllData(t *testing.T) {
@@ -218,23 +218,23 @@ func TestLockHoldsForBothColumns(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.ChangeExample.Link())
 	v.Page.Store.Locked = []string{"brokers", "retention.ms"}
-	opened := v.Page.Store.Plan
+	opened := v.Page.Store.Plan.Document
 	for _, name := range []string{"brokers", "retention.ms", "topics.0.retention.ms"} {
 		for _, name := range []string{name, view.TodayField(name)} {
 			v.fill(name + "=9 " + name + "=")
 			assert.NotEmpty(t, v.field(name).attribute("readonly"), name)
 		}
 	}
-	assert.Same(t, opened, v.Page.Store.Plan)
+	assert.Same(t, opened, v.Page.Store.Plan.Document)
 }
 
 func TestLogOfAChangedTopicTriesTheChange(t *testing.T) {
 	t.Parallel()
 	v := visit(t, store.ChangeExample.Link())
 	v.enter("topics.0.topic.produce", "2x")
-	v.Page.Store.OpenLog(0)
-	assert.Equal(t, "3d", v.Page.Store.Valid.Get("retention.ms"))
-	assert.ElementsMatch(t, link.Decode("topic.produce=20MB/s&retention.ms=12d"), v.Page.Store.Tried())
+	v.Page.Store.Handover.OpenLog(0)
+	assert.Equal(t, "3d", v.Page.Store.Partition.Valid.Get("retention.ms"))
+	assert.ElementsMatch(t, link.Decode("topic.produce=20MB/s&retention.ms=12d"), v.Page.Store.Partition.Tried())
 }
 
 func TestProblemIsInTheColumnThatCausesIt(t *testing.T) {
@@ -282,7 +282,7 @@ func TestThroughputsKeepTodaysUnitsOnAnyDisk(t *testing.T) {
 func TestAChangeToADashboardsRetentionHasCommands(t *testing.T) {
 	t.Parallel()
 	commands := func(v *visitor) view.Export {
-		r := v.Page.Store.PlanRequest()
+		r := v.Page.Store.Plan.Request()
 		r.Item = view.ExportCommand
 		return *v.Page.Store.Use(view.PlanExportPanel, r).Data
 	}

@@ -12,14 +12,14 @@ import (
 )
 
 func (v *visitor) commands() view.Export {
-	r := v.Page.Store.PlanRequest()
+	r := v.Page.Store.Plan.Request()
 	r.Item = view.ExportCommand
 	return *v.Page.Store.Use(view.PlanExportPanel, r).Data
 }
 
 // report returns the report that is written on some day, in one line.
 func (v *visitor) report(day string) string {
-	r := v.Page.Store.PlanRequest()
+	r := v.Page.Store.Plan.Request()
 	r.Options = r.Options.With(view.ReportDay, day).With(view.ReportLink, "https://example.com/#"+v.Page.Store.Link())
 	return strings.Join(strings.Fields(v.Page.Store.Use(view.ReportPanel, r).Data.Text), " ")
 }

@@ -38,11 +38,11 @@ func (v *visitor) remarks() (text string) {
 func TestATypedDateStaysThatDate(t *testing.T) {
 	inJanuary2000(t, func(t *testing.T) {
 		v := saleInOctober(t)
-		v.Page.Store.Enter("horizon", "2000-12-01")
+		v.Page.Store.Plan.Enter("horizon", "2000-12-01")
 		v.render()
 		assert.Empty(t, v.errors())
 		assert.Equal(t, "2000-10-28", v.shows(view.StartKey))
-		assert.Equal(t, "2000-01-02", v.Page.Store.Plan.Cluster.Get(view.DayKey))
+		assert.Equal(t, "2000-01-02", v.Page.Store.Plan.Document.Cluster.Get(view.DayKey))
 		level, link := v.usage(), v.Page.Store.Link()
 		assert.Regexp(t, "^7[3-8] %", level)
 		assertKept(t, v)

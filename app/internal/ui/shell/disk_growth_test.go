@@ -26,16 +26,16 @@ func growing(t *testing.T) *visitor {
 func TestFourFiguresGiveADateAndAreKeptAsTyped(t *testing.T) {
 	t.Parallel()
 	typed := growing(t)
-	file, err := view.DecodeDocument("plan.json", typed.Page.Store.Plan.Encode())
+	file, err := view.DecodeDocument("plan.json", typed.Page.Store.Plan.Document.Encode())
 	require.NoError(t, err)
 	opened := visit(t, store.EmptyChangeLink())
 	opened.Page.OpenPlan(file)
 	opened.render()
 	switched := growing(t).click("New cluster")
-	assert.Empty(t, switched.Page.Store.Plan.Cluster.Get(view.DiskGrowth), "nobody has observed a new cluster")
+	assert.Empty(t, switched.Page.Store.Plan.Document.Cluster.Get(view.DiskGrowth), "nobody has observed a new cluster")
 
 	for name, v := range map[string]*visitor{"typed": typed, "link": visit(t, typed.Page.Store.Link()), "file": opened, "switched": switched.click("Change a running")} {
-		assert.True(t, v.Page.Store.Plan.Equal(*typed.Page.Store.Plan), name)
+		assert.True(t, v.Page.Store.Plan.Document.Equal(*typed.Page.Store.Plan.Document), name)
 		assert.Equal(t, []string{"2.6 TB", "15 GB a day"}, []string{v.shows(usedToday), v.shows(growthToday)}, name)
 		assert.Contains(t, v.text("cluster"), "= 65 %", name)
 		assert.Contains(t, v.text("sentence"), "93 days", name)
@@ -51,7 +51,7 @@ func TestTryLeavesTheDiskGrowthToTheHeadline(t *testing.T) {
 	assert.Contains(t, v.text("cluster"), "before further growth")
 	assert.Contains(t, v.text("sentence"), "67 %", "2.6 TB and 365 × 15 GB")
 
-	onlyToday := *v.Page.Store.Plan
+	onlyToday := *v.Page.Store.Plan.Document
 	onlyToday.Cluster = onlyToday.Cluster.Without(view.DiskGrowth)
 	assert.Contains(t, visit(t, view.Fragment(view.LinkOfDocument(onlyToday))).text("sentence"), "67 %", "a change does not end the growth")
 
@@ -119,8 +119,8 @@ func TestDfCarriesItsDateOverToPlan(t *testing.T) {
 		}
 		days := 15 + random.Int64N(70)
 		v := visit(t, store.ExampleCluster)
-		v.Page.Store.OpenRunning([]view.File{{Data: []byte(df)}})
-		v.Page.Store.SetWhatIfs("", view.Pair{Key: view.DiskGrowth, Value: fmt.Sprintf("%dKiB/day", leastFree*10/(10*days+2))})
+		v.Page.Store.Running.Open([]view.File{{Data: []byte(df)}})
+		v.Page.Store.Running.SetWhatIfs("", view.Pair{Key: view.DiskGrowth, Value: fmt.Sprintf("%dKiB/day", leastFree*10/(10*days+2))})
 		v.render()
 		want := fmt.Sprintf("%d days", days)
 		require.Contains(t, date.FindAllString(v.text("sentence"), -1), want, df+v.text("sentence"))
@@ -128,7 +128,7 @@ func TestDfCarriesItsDateOverToPlan(t *testing.T) {
 		v = visit(t, v.find(func(c control) bool { return c.Data == "a" && c.text() == "Change a running cluster" })[0].attribute("href")[1:])
 		assert.Contains(t, v.text("sentence"), "How many brokers")
 		assert.True(t, v.field("today:brokers").is("needed"))
-		assert.Contains(t, v.fill("today:brokers=3").text("sentence"), "full after "+want, "%s%v", df, v.Page.Store.Plan.Cluster)
+		assert.Contains(t, v.fill("today:brokers=3").text("sentence"), "full after "+want, "%s%v", df, v.Page.Store.Plan.Document.Cluster)
 	}
 }
 

@@ -70,10 +70,10 @@ func valuesOf(key string) []string {
 
 // answer returns the verdict of the open plan, or nil if it has none.
 func (v *visitor) answer() *view.Plan {
-	if !store.WithMeasuredRetentions(*v.Page.Store.Plan).Equal(*v.Page.Store.Plan) || v.Page.Store.LacksUnit() { // the form asks for a value
+	if !store.WithMeasuredRetentions(*v.Page.Store.Plan.Document).Equal(*v.Page.Store.Plan.Document) || v.Page.Store.Plan.LacksUnit() { // the form asks for a value
 		return nil
 	}
-	plan := v.Page.Store.Use(view.PlanPanel, v.Page.Store.PlanRequest()).Data
+	plan := v.Page.Store.Use(view.PlanPanel, v.Page.Store.Plan.Request()).Data
 	if plan.Problems != nil || plan.Incomplete {
 		return nil
 	}
@@ -82,12 +82,12 @@ func (v *visitor) answer() *view.Plan {
 
 // attempt makes an edit, and reports whether it has stayed.
 func (p *planner) attempt(edit func()) bool {
-	before := p.Page.Store.Plan
+	before := p.Page.Store.Plan.Document
 	p.Page.Store.EndGesture()
-	if edit(); p.Page.Store.Plan != before && p.answer() != nil {
+	if edit(); p.Page.Store.Plan.Document != before && p.answer() != nil {
 		return true
 	}
-	for p.Page.Store.Plan != before {
+	for p.Page.Store.Plan.Document != before {
 		p.Page.Store.Undo()
 	}
 	return false
@@ -97,7 +97,7 @@ func (p *planner) attempt(edit func()) bool {
 func (p *planner) typeAll(row int, fields string) {
 	for field := range strings.FieldsSeq(strings.ReplaceAll(fields, "#", view.RowField(row, ""))) {
 		name, text, _ := strings.Cut(field, "=")
-		p.Page.Store.Enter(name, text)
+		p.Page.Store.Plan.Enter(name, text)
 	}
 }
 
@@ -132,8 +132,8 @@ func (p *planner) enterTogether(keys []string) (left []string) {
 	for len(fields) > 0 {
 		var problems []view.Problem
 		if p.attempt(func() {
-			p.Page.Store.SetFields("", fields...)
-			problems = p.Page.Store.Use(view.PlanPanel, p.Page.Store.PlanRequest()).Data.Problems
+			p.Page.Store.Plan.SetFields("", fields...)
+			problems = p.Page.Store.Use(view.PlanPanel, p.Page.Store.Plan.Request()).Data.Problems
 		}) {
 			break
 		}
@@ -162,8 +162,8 @@ func (p *planner) enterKey(key, partner string) bool {
 	for _, field := range shuffled(p.Rand, p.fieldsOf(key)) {
 		for _, value := range shuffled(p.Rand, valuesOf(key)) {
 			edit := func() {
-				if p.Page.Store.Enter(field, value); partner != "" {
-					p.Page.Store.Enter(strings.TrimSuffix(field, key)+partner, cmp.Or(partnerValue(partner), value))
+				if p.Page.Store.Plan.Enter(field, value); partner != "" {
+					p.Page.Store.Plan.Enter(strings.TrimSuffix(field, key)+partner, cmp.Or(partnerValue(partner), value))
 				}
 			}
 			if store.SettingProblem(key, value) == "" && p.attempt(edit) {
@@ -179,10 +179,10 @@ func (p *planner) fieldsOf(key string) (fields []string) {
 	if key != view.NameKey {
 		fields = []string{key}
 	}
-	if rows := len(view.TopicsOf(p.Page.Store.Plan)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
+	if rows := len(view.TopicsOf(p.Page.Store.Plan.Document)); rows > 0 && (link.IsTopicSetting(key) || strings.HasPrefix(key, "throughput.")) {
 		fields = append(fields, view.RowField(rows-1, key))
 	}
-	if view.IsChange(p.Page.Store.Plan) && !view.IsGoal(key) {
+	if view.IsChange(p.Page.Store.Plan.Document) && !view.IsGoal(key) {
 		for _, field := range fields {
 			fields = append(fields, view.TodayField(field))
 		}
@@ -211,12 +211,12 @@ var topicKinds = []string{
 }
 
 func (p *planner) addTopic(column, name, kind string) {
-	if view.IsChange(p.Page.Store.Plan) || p.Page.Store.Plan.Topics[0].Name != "" {
-		p.Page.Store.AddTopic()
+	if view.IsChange(p.Page.Store.Plan.Document) || p.Page.Store.Plan.Document.Topics[0].Name != "" {
+		p.Page.Store.Plan.AddTopic()
 	}
-	row := len(p.Page.Store.Plan.Topics) - 1
+	row := len(p.Page.Store.Plan.Document.Topics) - 1
 	p.typeAll(row, "#topic.name="+name)
-	if !view.IsChange(p.Page.Store.Plan) && strings.Contains(kind, "topic.size") {
+	if !view.IsChange(p.Page.Store.Plan.Document) && strings.Contains(kind, "topic.size") {
 		kind += " #measured.retention.ms=2d"
 	}
 	p.typeAll(row, strings.ReplaceAll(fmt.Sprintf("#partitions=%d #replication.factor=3 %s", pick(p.Rand, 4, 6, 9), kind), "#", column+"#"))
@@ -250,19 +250,19 @@ var planShapes = []func(*planner){
 		p.typeAll(0, pick(p.Rand, "#retention.ms=14d", "retention.ms=2d", "brokers=5"))
 	},
 	func(p *planner) { // a new cluster
-		p.Page.Store.PlanNewCluster()
+		p.Page.Store.Plan.SwitchToNewCluster()
 		p.typeAll(0, "brokers=6 disk=500GB")
 		for _, name := range []string{"orders", "clicks", "audit"}[:1+p.IntN(3)] {
 			p.addTopic("", name, pick(p.Rand, topicKinds...))
 		}
 	},
 	func(p *planner) { // the retention of one topic
-		p.Page.Store.PlanNewCluster()
+		p.Page.Store.Plan.SwitchToNewCluster()
 		p.typeAll(0, "brokers=6 disk=500GB")
 		p.addTopic("", "orders", topicKinds[0])
 		p.addTopic("", "clicks", topicKinds[1])
-		p.Page.Store.SolveFor("retention")
-		p.Page.Store.ChooseTopic(1)
+		p.Page.Store.Plan.SolveFor("retention")
+		p.Page.Store.Plan.ChooseTopic(1)
 	},
 	func(p *planner) { // pasted topics, and a value under its usual name
 		p.Page.Store.Open("view=cluster&c-source=scenario&brokers=6&disk=500GB&topic.name=orders&topic.produce=400kB/s&partitions=6&replication.factor=3" +
@@ -273,15 +273,19 @@ var planShapes = []func(*planner){
 
 // otherEdits are those that enter no key of the tables.
 var otherEdits = []func(*planner){
-	func(p *planner) { p.Page.Store.SolveFor(pick(p.Rand, store.Questions(p.Page.Store.Plan.Cluster)...)) },
 	func(p *planner) {
-		step := p.Page.Store.NewStep(pick(p.Rand, p.Page.Store.StepKinds()...).Name, "10")
-		p.Page.Store.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})
+		p.Page.Store.Plan.SolveFor(pick(p.Rand, store.Questions(p.Page.Store.Plan.Document.Cluster)...))
 	},
-	func(p *planner) { p.Page.Store.Enter("disk", "500GB, 500GB, 500GB, 800GB, 800GB, 800GB") },
-	func(p *planner) { p.Page.Store.SetFields("", view.Pair{Key: view.SteadyKey, Value: view.SteadyState}) },
-	func(p *planner) { p.Page.Store.RemoveTopic(p.IntN(len(p.Page.Store.Plan.Topics))) },
-	func(p *planner) { p.Page.Store.PlanChange() },
+	func(p *planner) {
+		step := p.Page.Store.Plan.NewStep(pick(p.Rand, p.Page.Store.Plan.StepKinds()...).Name, "10")
+		p.Page.Store.Plan.SolveFor(view.Fit, view.Pair{Key: link.ClusterSteps, Value: link.FormatSteps([]link.Step{step})})
+	},
+	func(p *planner) { p.Page.Store.Plan.Enter("disk", "500GB, 500GB, 500GB, 800GB, 800GB, 800GB") },
+	func(p *planner) {
+		p.Page.Store.Plan.SetFields("", view.Pair{Key: view.SteadyKey, Value: view.SteadyState})
+	},
+	func(p *planner) { p.Page.Store.Plan.RemoveTopic(p.IntN(len(p.Page.Store.Plan.Document.Topics))) },
+	func(p *planner) { p.Page.Store.Plan.SwitchToChange() },
 	func(p *planner) { p.runOnServiceWith("") },
 }
 

@@ -35,12 +35,12 @@ func TestTryTakesTheUnitOfToday(t *testing.T) {
 	v.enter("try:retention.ms", "12")
 	v.enter("try:produce", "5")
 	v.enter("try:segment.ms", "2")
-	assert.ElementsMatch(t, link.Decode("retention.ms=12h&produce=5KiB/s&segment.ms=2d"), v.Page.Store.Tried())
+	assert.ElementsMatch(t, link.Decode("retention.ms=12h&produce=5KiB/s&segment.ms=2d"), v.Page.Store.Partition.Tried())
 }
 
 func TestPlainNumberInALinkKeepsKafkasUnit(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, "7", visit(t, "v=1&produce=1KiB/s&horizon=1h&retention.ms=7").Page.Store.Valid.Get("retention.ms"))
+	assert.Equal(t, "7", visit(t, "v=1&produce=1KiB/s&horizon=1h&retention.ms=7").Page.Store.Partition.Valid.Get("retention.ms"))
 }
 
 func TestErrorAppearsOnceWithAdviceForItsField(t *testing.T) {
@@ -78,7 +78,7 @@ func TestOneDiskDoesNotBecomeTheStorageOfAnInstance(t *testing.T) {
 		withoutDisk := visit(t, plan+"&service="+service).text("sentence")
 		for _, question := range []string{view.Fit, "retention.bytes", "retention"} {
 			v := visit(t, plan)
-			v.Page.Store.SolveFor(question, view.Pair{Key: "disk", Value: "5TB"})
+			v.Page.Store.Plan.SolveFor(question, view.Pair{Key: "disk", Value: "5TB"})
 			v.enter(link.Service, service)
 			assert.Equal(t, withoutDisk, v.text("sentence"), "%s, %s", service, question)
 			assert.Equal(t, "5TB", v.shows("disk"))
@@ -92,7 +92,7 @@ func TestOneDiskDoesNotBecomeTheStorageOfAnInstance(t *testing.T) {
 	v := visit(t, plan)
 	v.enter("disk", "5TB")
 	v.enter(link.Service, "strimzi")
-	assert.Equal(t, view.Fit, v.Page.Store.Plan.Question, "its brokers have such disks")
+	assert.Equal(t, view.Fit, v.Page.Store.Plan.Document.Question, "its brokers have such disks")
 
 	v = visit(t, store.AddedDiskExample.Link())
 	v.enter(link.Service, "apsaramq")
@@ -120,10 +120,10 @@ func TestEveryOfferedChangeIsValid(t *testing.T) {
 	fragments := []string{store.AddedDiskExample.Link(), store.PlanExamples[3].Link(), store.PlanExamples[0].Link(), newPlan}
 	for _, fragment := range fragments[:testsize.Pick(1, len(fragments))] {
 		v := visit(t, fragment)
-		v.handle(ui.Event{Act: "add-step", Value: v.Page.Store.StepKinds()[0].Name})
+		v.handle(ui.Event{Act: "add-step", Value: v.Page.Store.Plan.StepKinds()[0].Name})
 		v.render()
 		require.Empty(t, v.errors(), v.Page.Store.Link())
-		assert.Equal(t, []string{view.Fit}, store.Questions(v.Page.Store.Plan.Cluster))
+		assert.Equal(t, []string{view.Fit}, store.Questions(v.Page.Store.Plan.Document.Cluster))
 
 		added := link.FieldName(link.ClusterSteps, len(link.ParseSteps(v.Page.Store.Text(link.ClusterSteps)))-1, 0)
 		for _, kind := range v.field(added).choices() {
@@ -151,12 +151,12 @@ func TestStorageOfIBMComesWithItsSizeLimit(t *testing.T) {
 	v := visit(t, newPlan)
 	v.enter(link.Service, "ibm-event-streams")
 	v.enter("topics.0.retention.bytes", "100")
-	assert.Equal(t, "disk", v.Page.Store.Plan.Question, "a size limit is no answer to that question")
+	assert.Equal(t, "disk", v.Page.Store.Plan.Document.Question, "a size limit is no answer to that question")
 	v.Page.Store.Undo()
 	v.render()
 
 	v.handle(ui.Event{Act: "use-answer"})
-	v.Page.Store.SolveFor(view.Fit)
+	v.Page.Store.Plan.SolveFor(view.Fit)
 	v.render()
 	assert.Equal(t, "8TB", v.shows("storage"))
 	assert.NotEmpty(t, v.shows("topics.0.retention.bytes"))
@@ -182,7 +182,7 @@ func TestAnExampleAdaptsToAService(t *testing.T) {
 		v := visit(t, store.AddedDiskExample.Link())
 		v.enter(link.Service, service)
 		assert.Contains(t, v.text("sentence"), want.headline, service)
-		assert.Equal(t, want.replicas, v.Page.Store.Plan.Topics[0].Settings.Get("replication.factor"), service)
+		assert.Equal(t, want.replicas, v.Page.Store.Plan.Document.Topics[0].Settings.Get("replication.factor"), service)
 	}
 
 	v := visit(t, store.AddedDiskExample.Link())

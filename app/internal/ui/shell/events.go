@@ -140,7 +140,7 @@ func (sh *Shell) handle(e ui.Event) {
 		sh.Page.Store.ResetAll()
 		sh.Page.FoldSettings()
 	case view.ActShareTopics:
-		sh.Page.OpenPlan(sh.Page.Store.PlanWith(link.ListOf(e.Key)))
+		sh.Page.OpenPlan(sh.Page.Store.Handover.PartitionAsPlan(link.ListOf(e.Key)))
 	case view.ActRename:
 		sh.Page.Store.Rename(e.Key, e.Value)
 	case view.ActGo:

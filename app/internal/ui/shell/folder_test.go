@@ -74,7 +74,7 @@ func TestARefusedFileIsToldWhatToDo(t *testing.T) {
 		"no files with Kafka content": filesOf("infra/README.md", "Hello"),
 		"choose the folder":           filesOf("main.tf", callOfModule, "main.tf", topicModule),
 		"Save its sheet as CSV":       filesOf("topics.xlsx", "PK\x03\x04\x00\x00"),
-		"seems to be cut off":         {{Data: view.EncodeDocument(*newPaster(t, newPlan).Page.Store.Plan)[:60]}},
+		"seems to be cut off":         {{Data: view.EncodeDocument(*newPaster(t, newPlan).Page.Store.Plan.Document)[:60]}},
 	} {
 		p := newPaster(t, startPage)
 		p.Page.Paste(files)

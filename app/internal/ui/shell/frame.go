@@ -19,11 +19,11 @@ func skipLink(label string) ui.Node {
 
 // link returns the link to a view. Each has its own prerendered page, so it also works without the program.
 func (sh *Shell) link(t Tab, label string, isCurrent bool) ui.Node {
-	fragment := "#" + sh.Page.Store.PartitionAddress()
+	fragment := "#" + sh.Page.Store.Partition.Address()
 	if view.IsPlan(t.Name) {
-		fragment = "#" + sh.Page.Store.PlanAddress()
+		fragment = "#" + sh.Page.Store.Plan.Address()
 	} else if t.Name == view.RunningView {
-		fragment = "#" + sh.Page.Store.RunningAddress()
+		fragment = "#" + sh.Page.Store.Running.Address()
 	}
 	if !app.IsClient { // a prerendered page has no input to return to
 		fragment = "#" + t.Example()

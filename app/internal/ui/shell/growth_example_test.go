@@ -86,7 +86,7 @@ func TestAnotherServiceReplacesOnlyAnUntouchedExample(t *testing.T) {
 			v.render()
 			assert.Equal(t, service.ID, v.Page.Store.Text(link.Service))
 			assert.Empty(t, v.errors(), service.ID)
-			assert.Equal(t, service.ID == "ibm-event-streams", len(v.Page.Store.Plan.Topics) > 1, service.ID)
+			assert.Equal(t, service.ID == "ibm-event-streams", len(v.Page.Store.Plan.Document.Topics) > 1, service.ID)
 			assert.Empty(t, v.find(func(c control) bool { return c.attribute("data-verdict") == "fails" }), "%s: %s", service.ID, v.text("sentence"))
 		}
 	}
@@ -94,7 +94,7 @@ func TestAnotherServiceReplacesOnlyAnUntouchedExample(t *testing.T) {
 	assert.Equal(t, visit(t, example).Page.Store.Link(), chain.Page.Store.Link())
 
 	edited := visit(t, example).fill("topics.1.partitions=6")
-	topics := edited.Page.Store.Plan.Topics
+	topics := edited.Page.Store.Plan.Document.Topics
 	edited.enter(link.Service, "apsaramq")
-	assert.Equal(t, topics, edited.Page.Store.Plan.Topics)
+	assert.Equal(t, topics, edited.Page.Store.Plan.Document.Topics)
 }

@@ -13,7 +13,7 @@ func (sh *Shell) Render() ui.Node { return sh.render(browser.HoldsProblems()) }
 
 func (sh *Shell) render(holdsProblems bool) ui.Node {
 	sh.Page.HoldsProblems = holdsProblems && sh.onScreen != nil
-	sh.Page.NoteProblems(sh.Page.Store.PartitionProblems())
+	sh.Page.NoteProblems(sh.Page.Store.Partition.Problems())
 	page := sh.draw()
 	if isHeld := !sh.Page.AcceptRender(); isHeld != sh.isHeld {
 		sh.isHeld = isHeld

@@ -18,11 +18,11 @@ func (v *visitor) hasField(name string) bool {
 func assertKept(t *testing.T, v *visitor) {
 	t.Helper()
 	linked := visit(t, v.Page.Store.Link())
-	assert.True(t, linked.Page.Store.Plan.Equal(*v.Page.Store.Plan), v.Page.Store.Link())
+	assert.True(t, linked.Page.Store.Plan.Document.Equal(*v.Page.Store.Plan.Document), v.Page.Store.Link())
 	assert.Equal(t, v.text("sentence"), linked.text("sentence"))
-	saved, err := view.DecodeDocument("plan.json", view.EncodeDocument(*v.Page.Store.Plan))
+	saved, err := view.DecodeDocument("plan.json", view.EncodeDocument(*v.Page.Store.Plan.Document))
 	require.NoError(t, err)
-	assert.True(t, saved.Equal(*v.Page.Store.Plan))
+	assert.True(t, saved.Equal(*v.Page.Store.Plan.Document))
 }
 
 func TestASaleEndsUnderTry(t *testing.T) {

@@ -40,21 +40,21 @@ func TestGuardsAnEditInALogIsNeverLost(t *testing.T) {
 				var typed view.Pairs
 				for _, i := range r.Perm(len(edits))[:2] {
 					typed = append(typed, edits[i])
-					[]func(key, value string){b.Page.Store.Set, b.Page.Store.SetTry}[r.IntN(2)](edits[i].Key, edits[i].Value)
+					[]func(key, value string){b.Page.Store.Set, b.Page.Store.Partition.SetTry}[r.IntN(2)](edits[i].Key, edits[i].Value)
 				}
 				requireTyped := func(when string) {
-					require.Subset(t, b.Page.Store.TriedSettings(), typed, when)
+					require.Subset(t, b.Page.Store.Partition.TriedSettings(), typed, when)
 				}
 				b.travel(-1)
 				require.NotContains(t, b.text("notices"), applyLabel, "on the plan")
 				b.travel(1)
 				requireTyped("after Forward")
-				if len(b.Page.Store.Plan.Files) == 0 {
+				if len(b.Page.Store.Plan.Document.Files) == 0 {
 					require.Equal(t, b.text("sentence"), visit(t, b.Page.Store.Address()).text("sentence"), "in another browser")
 					b.reload()
 					requireTyped("after a reload")
 				}
-				require.Equal(t, len(b.Page.Store.Plan.Files) > 0, b.Page.Store.LosesLogEdits())
+				require.Equal(t, len(b.Page.Store.Plan.Document.Files) > 0, b.Page.Store.Handover.LosesLogEdits())
 				if r.IntN(2) == 0 {
 					b.toPlan()
 					b.answer("apply")
@@ -77,13 +77,13 @@ func TestGuardsAShortMetadataRetentionReachesThePlan(t *testing.T) {
 		b.log(0)
 		b.Page.Store.Set(view.MetadataRetention, "7d")
 		b.travel(-1)
-		b.Page.Store.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
+		b.Page.Store.Plan.SetFields("", view.Pair{Key: view.RowField(0, "partitions"), Value: "6"})
 		b.settle()
 		assert.False(t, b.saysAtRisk(), kind)
 		b.travel(1)
 		assert.Contains(t, b.text("notices"), "metadata retention=7d", kind)
 		assert.True(t, b.saysAtRisk(), kind)
-		assert.Equal(t, "6", b.Page.Store.TriedSettings().Get("partitions"), kind)
+		assert.Equal(t, "6", b.Page.Store.Partition.TriedSettings().Get("partitions"), kind)
 		b.log(1)
 		b.apply()
 		assert.True(t, b.saysAtRisk(), kind)
@@ -95,7 +95,7 @@ func TestEditsOfALogCanBeDiscarded(t *testing.T) {
 	t.Parallel()
 	for _, leaves := range []bool{false, true} {
 		b := tabWithPlan(t, "new")
-		plan := b.Page.Store.Plan
+		plan := b.Page.Store.Plan.Document
 		b.log(0)
 		b.Page.Store.Set("retention.ms", "90d")
 		if b.settle(); leaves {
@@ -107,7 +107,7 @@ func TestEditsOfALogCanBeDiscarded(t *testing.T) {
 		assert.Equal(t, leaves, b.Page.Store.ShowsPlan())
 		assert.NotContains(t, b.text("notices"), applyLabel)
 		assert.False(t, b.saysAtRisk())
-		assert.Same(t, plan, b.Page.Store.Plan)
+		assert.Same(t, plan, b.Page.Store.Plan.Document)
 		b.Page.Store.Undo()
 		b.settle()
 		assert.Contains(t, b.text("notices"), "retention.ms=90d")
@@ -119,26 +119,26 @@ func TestAppliedEditsKeepTheColumnsOfAChange(t *testing.T) {
 	b := tabWithPlan(t, "change")
 	b.log(0)
 	b.Page.Store.Set("retention.ms", "20d")
-	b.Page.Store.SetTry("retention.ms", "40d")
+	b.Page.Store.Partition.SetTry("retention.ms", "40d")
 	b.settle()
 	b.apply()
-	assert.Equal(t, view.Entry{Today: "20d", Try: "40d"}, view.ChangeOf(b.Page.Store.Plan).Entry(0, "retention.ms"))
+	assert.Equal(t, view.Entry{Today: "20d", Try: "40d"}, view.ChangeOf(b.Page.Store.Plan.Document).Entry(0, "retention.ms"))
 	b.log(0)
-	b.Page.Store.SetTry("retention.ms", "")
+	b.Page.Store.Partition.SetTry("retention.ms", "")
 	b.settle()
 	b.apply()
-	assert.Equal(t, view.Entry{Today: "20d"}, view.ChangeOf(b.Page.Store.Plan).Entry(0, "retention.ms"))
+	assert.Equal(t, view.Entry{Today: "20d"}, view.ChangeOf(b.Page.Store.Plan.Document).Entry(0, "retention.ms"))
 }
 
 func TestAnAppliedRetentionKeepsWhatASizeWasMeasuredWith(t *testing.T) {
 	t.Parallel()
 	v := planOf(t, "brokers=3 disk=1TB", "orders topic.size=100GB partitions=3 replication.factor=3 retention.ms=3d measured.retention.ms=3d").openLog(0)
-	v.Page.Store.SetTry("retention.ms", "9d")
-	v.Page.Store.ApplyLog()
-	assert.Subset(t, v.Page.Store.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=3d"))
+	v.Page.Store.Partition.SetTry("retention.ms", "9d")
+	v.Page.Store.Handover.ApplyLog()
+	assert.Subset(t, v.Page.Store.Plan.Document.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=3d"))
 	v.openLog(0).Page.Store.Set("retention.ms", "1d")
-	v.Page.Store.ApplyLog()
-	assert.Subset(t, v.Page.Store.Plan.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=1d"))
+	v.Page.Store.Handover.ApplyLog()
+	assert.Subset(t, v.Page.Store.Plan.Document.Topics[0].Settings, link.Decode("retention.ms=9d&measured.retention.ms=1d"))
 }
 
 func TestAFixOfAnotherTopicIsAnEditOfTheLog(t *testing.T) {
@@ -149,7 +149,7 @@ func TestAFixOfAnotherTopicIsAnEditOfTheLog(t *testing.T) {
 	b.reload()
 	assert.True(t, b.saysAtRisk())
 	b.apply()
-	assert.Equal(t, "90d", b.Page.Store.Plan.Topics[1].Settings.Get("retention.ms"))
+	assert.Equal(t, "90d", b.Page.Store.Plan.Document.Topics[1].Settings.Get("retention.ms"))
 }
 
 func TestGuardsTheLogOfTheMetadataTopicSharesItsRetention(t *testing.T) {
@@ -165,7 +165,7 @@ func TestGuardsTheLogOfARenamedTopicOpensThePlan(t *testing.T) {
 	b.log(0)
 	b.Page.Store.Set("segment.ms", "6h")
 	b.travel(-1)
-	b.Page.Store.SetFields("", view.Pair{Key: view.RowField(0, view.NameKey), Value: "sales"})
+	b.Page.Store.Plan.SetFields("", view.Pair{Key: view.RowField(0, view.NameKey), Value: "sales"})
 	b.travel(1)
 	assert.True(t, b.Page.Store.ShowsPlan())
 	assert.Contains(t, b.text("notices"), "segment.ms=6h")
@@ -176,11 +176,11 @@ func TestGuardsALogFollowsAnEarlierLinkOfItsPlan(t *testing.T) {
 	b := tabWithPlan(t, "new")
 	b.log(0)
 	b.toPlan()
-	b.Page.Store.SetFields("", view.Pair{Key: "brokers", Value: "6"})
+	b.Page.Store.Plan.SetFields("", view.Pair{Key: "brokers", Value: "6"})
 	b.travel(-2)
-	b.Page.Store.SetFields("", view.Pair{Key: view.RowField(1, "retention.ms"), Value: "90d"})
+	b.Page.Store.Plan.SetFields("", view.Pair{Key: view.RowField(1, "retention.ms"), Value: "90d"})
 	b.travel(1)
-	require.NotNil(t, b.Page.Store.Topic)
+	require.NotNil(t, b.Page.Store.Partition.Topic)
 	assert.True(t, b.saysAtRisk())
 }
 
@@ -208,23 +208,23 @@ func TestReleasedAddressesOfLogsOpenWithTheirValues(t *testing.T) {
 	for _, place := range []string{"&log=0", "&revision=1b2c3d&log=0"} {
 		b := tabWithPlan(t, "new")
 		b.goTo("v=1&try=retention.ms%3D2d&" + values + place)
-		assert.ElementsMatch(t, link.Decode(values), b.Page.Store.Pairs())
-		assert.Equal(t, link.Decode("retention.ms=2d"), b.Page.Store.Tried())
+		assert.ElementsMatch(t, link.Decode(values), b.Page.Store.Partition.Pairs())
+		assert.Equal(t, link.Decode("retention.ms=2d"), b.Page.Store.Partition.Tried())
 		assert.Empty(t, b.text("notices"))
 	}
 	b := tabWithPlan(t, "new")
-	assert.Equal(t, "audit", b.goTo(store.KeptAddress(b.Page.Store.PlanID)+"&log=1").Page.Store.Topic.Name)
+	assert.Equal(t, "audit", b.goTo(store.KeptAddress(b.Page.Store.Plan.ID)+"&log=1").Page.Store.Partition.Topic.Name)
 }
 
 func TestADamagedAddressOfALogOpensItsPlan(t *testing.T) {
 	t.Parallel()
 	b := tabWithPlan(t, "new")
-	plan := b.Page.Store.Plan
+	plan := b.Page.Store.Plan.Document
 	for _, place := range []string{"log=-1", "log=99", "log=x&log.topic=none", "log=0&log.visit=7", "log=0&log.visit=-1", "log=9&log.topic=audit&log.edits=%25",
 		"log=0&log.edits=try/%3D1%26:%3D2%26gone:partitions%3D3%26partitions%3Dmany"} {
-		b.goTo(store.KeptAddress(b.Page.Store.PlanID) + "&" + place)
-		assert.Same(t, plan, b.Page.Store.Plan, place)
-		assert.True(t, b.Page.Store.Topic != nil || strings.Contains(b.text("notices"), "no longer has"), place)
+		b.goTo(store.KeptAddress(b.Page.Store.Plan.ID) + "&" + place)
+		assert.Same(t, plan, b.Page.Store.Plan.Document, place)
+		assert.True(t, b.Page.Store.Partition.Topic != nil || strings.Contains(b.text("notices"), "no longer has"), place)
 	}
 }
 
@@ -244,14 +244,14 @@ func TestGuardsAReloadedLogHasTheSolvedValue(t *testing.T) {
 	solved := b.Page.Store.Text("retention.ms")
 	require.NotEmpty(t, solved)
 	b.reload()
-	require.NotNil(t, b.Page.Store.Topic)
+	require.NotNil(t, b.Page.Store.Partition.Topic)
 	assert.Equal(t, solved, b.Page.Store.Text("retention.ms"))
 
 	b.Page.Store.Set("retention.ms", "1h")
 	b.reload()
 	b.apply()
-	assert.Equal(t, view.Fit, b.Page.Store.Plan.Question)
-	assert.Equal(t, "1h", b.Page.Store.Plan.Topics[0].Settings.Get("retention.ms"))
+	assert.Equal(t, view.Fit, b.Page.Store.Plan.Document.Question)
+	assert.Equal(t, "1h", b.Page.Store.Plan.Document.Topics[0].Settings.Get("retention.ms"))
 }
 
 // The plan's fullest broker has 1.8 TB, of which orders is 26 GB.

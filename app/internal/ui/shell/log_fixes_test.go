@@ -22,12 +22,12 @@ func TestGuardsAFixOnPartitionIsATrialThatNamesItsCost(t *testing.T) {
 	t.Parallel()
 	for _, address := range []string{rejectedByIBM, crowdedApsara, assumedEdition} {
 		v := visit(t, address)
-		today := v.Page.Store.With(link.Try, "")
+		today := v.Page.Store.Partition.With(link.Try, "")
 		require.Greater(t, len(v.fixes()), 1, address)
 		for i := range v.fixes() {
 			label := plain(v.fixes()[i].text())
 			v.use(v.fixes()[i], "")
-			assert.Equal(t, today, v.Page.Store.With(link.Try, ""), label)
+			assert.Equal(t, today, v.Page.Store.Partition.With(link.Try, ""), label)
 			assert.Empty(t, v.errors(), label)
 			headline := plain(v.text("sentence"))
 			assert.Regexp(t, "accepts|advises against|deletes records older|needs a new topic", headline, label)
@@ -58,7 +58,7 @@ func TestATriedStorageHasBothColumns(t *testing.T) {
 	v.enter(store.TryPrefix+"storage", "2TB")
 	assert.Equal(t, "fails", v.verdictOf("sentence"))
 	v.enter(link.Service, "aiven")
-	assert.Empty(t, v.Page.Store.Tried())
+	assert.Empty(t, v.Page.Store.Partition.Tried())
 }
 
 func TestLocalStorageOffersOnlyItsEdition(t *testing.T) {

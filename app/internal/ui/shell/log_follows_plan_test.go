@@ -37,14 +37,14 @@ func TestGuardsLogFromTheHistoryHasTheTopicsOfThePlan(t *testing.T) {
 		"no edit":                      {"7d", "60d", view.Pair{Key: "brokers", Value: "3"}, false},
 	} {
 		v := twoTieredTopics(t, "", "20d")
-		v.Page.Store.SetFields("", view.Pair{Key: view.MetadataRetention, Value: c.cluster})
+		v.Page.Store.Plan.SetFields("", view.Pair{Key: view.MetadataRetention, Value: c.cluster})
 		plan := v.Page.Store.Address()
 		if v.openLog(0); c.typed != "" {
 			v.Page.Store.Set(view.MetadataRetention, c.typed)
 		}
 		assert.False(t, v.risksMetadata(), name)
 		log := v.Page.Store.Address()
-		v.goTo(plan).Page.Store.SetFields("", c.edit)
+		v.goTo(plan).Page.Store.Plan.SetFields("", c.edit)
 		assert.Equal(t, c.isAtRisk, v.goTo(log).risksMetadata(), name)
 		assert.Empty(t, visit(t, log).errors(), "%s, in another browser", name)
 	}
@@ -52,15 +52,16 @@ func TestGuardsLogFromTheHistoryHasTheTopicsOfThePlan(t *testing.T) {
 
 func TestGuardsTieringInALogAddsTheOtherTieredTopics(t *testing.T) {
 	t.Parallel()
-	for name, set := range map[string]func(*store.Store, string, string){"today": (*store.Store).Set, "try": (*store.Store).SetTry} {
+	setTry := func(s *store.Store, key, value string) { s.Partition.SetTry(key, value) }
+	for name, set := range map[string]func(*store.Store, string, string){"today": (*store.Store).Set, "try": setTry} {
 		for retention, isAtRisk := range map[string]bool{"90d": true, "20d": false} {
 			v := twoTieredTopics(t, view.MetadataRetention+"=60d", retention).openLog(2)
 			set(v.Page.Store, "remote.storage.enable", "true")
 			v.render()
-			assert.Len(t, link.FurtherTopics(v.Page.Store.Options), 2, name)
+			assert.Len(t, link.FurtherTopics(v.Page.Store.Partition.Options), 2, name)
 			assert.Equal(t, isAtRisk, v.risksMetadata(), "%s, %s", name, retention)
 			v.Page.Store.Undo()
-			assert.Empty(t, link.FurtherTopics(v.Page.Store.Options), name)
+			assert.Empty(t, link.FurtherTopics(v.Page.Store.Partition.Options), name)
 		}
 	}
 }
@@ -74,6 +75,6 @@ func TestGuardsTheMenuOfTopicsKeepsTheMetadataRetention(t *testing.T) {
 	assert.Equal(t, "7d", v.Page.Store.Text(view.MetadataRetention))
 	assert.True(t, v.risksMetadata())
 
-	v.goTo(v.Page.Store.PlanAddress()).openLog(1)
+	v.goTo(v.Page.Store.Plan.Address()).openLog(1)
 	assert.Equal(t, "100d", v.Page.Store.Text(view.MetadataRetention), "a log opens with the values of the plan")
 }

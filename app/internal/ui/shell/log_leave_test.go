@@ -20,10 +20,12 @@ func TestEachWayOutOfAnEditedLogAsksOnce(t *testing.T) {
 		leave   func(b *browserTab)
 		arrived func(b *browserTab) bool
 	}{
-		"another topic":   {func(b *browserTab) { b.enter("topic-menu", "audit") }, func(b *browserTab) bool { return b.Page.Store.Topic.Name == "audit" }},
-		"Running cluster": {func(b *browserTab) { b.Page.Follow(b.Page.Store.RunningAddress()) }, func(b *browserTab) bool { return b.Page.Store.ShowsRunning() }},
-		"Partition":       {func(b *browserTab) { b.Page.Follow(b.Page.Store.PartitionAddress()) }, func(b *browserTab) bool { return b.Page.Store.ShowsOneTopic() && b.Page.Store.Topic == nil }},
-		"dropped files":   {func(b *browserTab) { b.Page.OpenRunningCluster(tieredFiles()) }, func(b *browserTab) bool { return len(b.Page.Store.Running.Files) == 2 }},
+		"another topic":   {func(b *browserTab) { b.enter("topic-menu", "audit") }, func(b *browserTab) bool { return b.Page.Store.Partition.Topic.Name == "audit" }},
+		"Running cluster": {func(b *browserTab) { b.Page.Follow(b.Page.Store.Running.Address()) }, func(b *browserTab) bool { return b.Page.Store.ShowsRunning() }},
+		"Partition": {func(b *browserTab) { b.Page.Follow(b.Page.Store.Partition.Address()) }, func(b *browserTab) bool {
+			return b.Page.Store.Partition.ShowsOneTopic() && b.Page.Store.Partition.Topic == nil
+		}},
+		"dropped files": {func(b *browserTab) { b.Page.OpenRunningCluster(tieredFiles()) }, func(b *browserTab) bool { return len(b.Page.Store.Running.Files) == 2 }},
 	} {
 		for choice, want := range map[string]string{"apply": "6h", "discard": ""} {
 			b := tabWithPlan(t, "new")
@@ -31,10 +33,10 @@ func TestEachWayOutOfAnEditedLogAsksOnce(t *testing.T) {
 			b.Page.Store.Set("segment.ms", "6h")
 			c.leave(b)
 			b.settle()
-			require.Equal(t, "orders", b.Page.Store.Topic.Name, name)
+			require.Equal(t, "orders", b.Page.Store.Partition.Topic.Name, name)
 			b.answer(choice)
 			assert.True(t, c.arrived(b) && !b.asks(), "%s, %s", name, choice)
-			assert.Equal(t, want, b.Page.Store.Plan.Topics[0].Settings.Get("segment.ms"), "%s, %s", name, choice)
+			assert.Equal(t, want, b.Page.Store.Plan.Document.Topics[0].Settings.Get("segment.ms"), "%s, %s", name, choice)
 		}
 	}
 }
@@ -47,7 +49,7 @@ func TestGuardsEditsOfTheFirstPlanAreNotReplacedByItsLink(t *testing.T) {
 	b.Page.Store.Set("retention.ms", "2d")
 	b.toPlan()
 	b.answer("apply")
-	assert.Equal(t, "2d", b.Page.Store.Plan.Topics[0].Settings.Get("retention.ms"))
+	assert.Equal(t, "2d", b.Page.Store.Plan.Document.Topics[0].Settings.Get("retention.ms"))
 }
 
 func TestGuardsApplyLeavesOutInvalidValues(t *testing.T) {
@@ -58,11 +60,11 @@ func TestGuardsApplyLeavesOutInvalidValues(t *testing.T) {
 		b := tabWithPlan(t, "new")
 		b.log(0)
 		b.Page.Store.Set("segment.ms", "6h")
-		want := *tabWithPlan(t, "new").Page.Store.Plan
+		want := *tabWithPlan(t, "new").Page.Store.Plan.Document
 		want.Topics[0].Settings = want.Topics[0].Settings.With("segment.ms", "6h")
 		for _, p := range link.Decode(invalid) {
 			if key, isTried := strings.CutPrefix(p.Key, store.TryPrefix); isTried {
-				b.Page.Store.SetTry(key, p.Value)
+				b.Page.Store.Partition.SetTry(key, p.Value)
 			} else {
 				b.Page.Store.Set(p.Key, p.Value)
 			}
@@ -70,7 +72,7 @@ func TestGuardsApplyLeavesOutInvalidValues(t *testing.T) {
 		b.toPlan()
 		assert.Contains(t, b.text("leave-log"), "Invalid values are not applied", invalid)
 		b.answer("apply")
-		assert.Equal(t, string(view.EncodeDocument(want)), string(view.EncodeDocument(*b.Page.Store.Plan)), invalid)
+		assert.Equal(t, string(view.EncodeDocument(want)), string(view.EncodeDocument(*b.Page.Store.Plan.Document)), invalid)
 	}
 }
 
@@ -79,7 +81,7 @@ func TestGuardsApplyKeepsWhatThePlanHasGotMeanwhile(t *testing.T) {
 	b := tabWithPlan(t, "new")
 	b.log(0)
 	b.toPlan()
-	b.Page.Store.SetFields("", view.Pair{Key: "brokers", Value: "6"})
+	b.Page.Store.Plan.SetFields("", view.Pair{Key: "brokers", Value: "6"})
 	b.travel(-1)
 	b.Page.Store.Set("segment.ms", "6h")
 	b.travel(-1)
@@ -87,7 +89,7 @@ func TestGuardsApplyKeepsWhatThePlanHasGotMeanwhile(t *testing.T) {
 	b.travel(1)
 	b.apply()
 	assert.Equal(t, "6", b.Page.Store.Text("brokers"))
-	assert.Equal(t, "6h", b.Page.Store.Plan.Topics[0].Settings.Get("segment.ms"))
+	assert.Equal(t, "6h", b.Page.Store.Plan.Document.Topics[0].Settings.Get("segment.ms"))
 }
 
 func TestGuardsALogShowsThatItsPlanFails(t *testing.T) {
@@ -102,7 +104,7 @@ func TestGuardsALogShowsThatItsPlanFails(t *testing.T) {
 			continue
 		}
 		assert.Contains(t, plain(v.text("plan-verdict")), headline, cluster)
-		assert.Contains(t, v.markupOf("plan-verdict"), v.Page.Store.PlanID, "the way back")
+		assert.Contains(t, v.markupOf("plan-verdict"), v.Page.Store.Plan.ID, "the way back")
 		assert.NotContains(t, v.markupOf("sentence"), `"ok"`, cluster)
 		report, _, _ := export.Report(v.Page, &view.Result{})
 		assert.Contains(t, plain(report), headline, cluster)
@@ -115,17 +117,17 @@ func TestGuardsTheLogOfAMeasuredTopicStartsFromItsScan(t *testing.T) {
 	scan, err := os.ReadFile("../../../../calc/internal/load/observe/testdata/collected/first-running.txt")
 	require.NoError(t, err)
 	v := visit(t, store.StartOf(view.RunningView))
-	v.Page.Store.OpenRunning([]view.File{{Name: "broker-1.txt", Data: scan}})
-	v.Page.Store.SetWhatIfs("", view.Pair{Key: "orders:retention.ms", Value: "1d"})
-	plan := v.Page.Store.Use(view.ScanPlanPanel, v.Page.Store.RunningRequest()).Data.Document
+	v.Page.Store.Running.Open([]view.File{{Name: "broker-1.txt", Data: scan}})
+	v.Page.Store.Running.SetWhatIfs("", view.Pair{Key: "orders:retention.ms", Value: "1d"})
+	plan := v.Page.Store.Use(view.ScanPlanPanel, v.Page.Store.Running.Request()).Data.Document
 	assertMeasured := func(from string) {
 		assert.Regexp(t, `frees about [56]\d(\.\d)? MiB of today's 100 MiB`, plain(v.text("sentence")), from)
 		assert.Contains(t, plain(v.text(view.PartTodayTotal)), "50.0 MiB in 4 segments", from)
 		assert.Equal(t, "now", v.text(view.PartClock), from)
 	}
-	v.goTo(v.Page.Store.ScannedAddress(0))
+	v.goTo(v.Page.Store.Running.ScannedAddress(0))
 	assertMeasured("the scan")
-	v.Page.Store.PlanRunning(plan)
+	v.Page.Store.Handover.PlanRunning(plan)
 	v.render()
 	v.openLog(0)
 	assertMeasured("its plan")

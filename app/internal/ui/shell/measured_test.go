@@ -39,7 +39,7 @@ func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
 	assert.Empty(t, v.Page.Store.Running.Settings)
 
 	v.press("plan-from-cluster")
-	untouched := *v.Page.Store.Plan
+	untouched := *v.Page.Store.Plan.Document
 	assert.Empty(t, v.filled(), "the files' values can only be read")
 	v.fill("topics.0.retention.ms=30")
 	assert.Contains(t, v.text("f-today-topics-0-retention-ms"), untouched.Topics[0].Today.Get("retention.ms"))
@@ -47,7 +47,7 @@ func TestMeasuredValuesAreTextAndStayMeasurements(t *testing.T) {
 	v.click("6 × 3 replicas").click("Remove this topic")
 	assert.Equal(t, usage, v.text("f-today-disk-used"), "it is still there today")
 	v.click("Restore")
-	assert.True(t, untouched.Equal(*v.Page.Store.Plan))
+	assert.True(t, untouched.Equal(*v.Page.Store.Plan.Document))
 }
 
 func TestFactorInRunningClusterLeadsToThePlan(t *testing.T) {

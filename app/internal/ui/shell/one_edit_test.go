@@ -42,7 +42,7 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 		edits = append(edits, edit{control: c, value: value, mayFail: mayFail})
 	}
 	for _, choice := range c.choices() {
-		add(choice, c.name() == "remote.storage.enable" && v.Page.Store.IsCompacted())
+		add(choice, c.name() == "remote.storage.enable" && v.Page.Store.Partition.IsCompacted())
 	}
 	if c.Data == "button" {
 		add("", c.label() == "Throughput" && v.hasLoadThatEnds()) // a fix has that value instead
@@ -56,7 +56,7 @@ func (v *visitor) editsOf(c control) (edits []edit) {
 	if f.text != "" {
 		add("", true)
 	} else if key != f.key() {
-		today := v.Page.Store.VolumeField(key)
+		today := v.Page.Store.Partition.VolumeField(key)
 		shown = cmp.Or(today.Text, today.Placeholder)
 	}
 	if !quantity.MatchString(shown) {
@@ -119,7 +119,7 @@ func (v *visitor) contradicts(key, value string) bool {
 	case link.Racks:
 		return number > other("brokers") || number < 2 && v.Page.Store.Text(link.Survive) == "rack"
 	case "brokers":
-		folded := leadingNumber(v.Page.Store.Plan.Topics[0].Settings.Get("replication.factor"))
+		folded := leadingNumber(v.Page.Store.Plan.Document.Topics[0].Settings.Get("replication.factor"))
 		return number < max(folded, other("replication.factor"), other(link.Racks))
 	case "local.retention.ms":
 		return number > other("retention.ms")
@@ -134,7 +134,7 @@ func (v *visitor) contradicts(key, value string) bool {
 }
 
 func (v *visitor) hasLoadThatEnds() bool {
-	return v.Page.Store.Plan.Cluster.Get(view.DurationKey) != ""
+	return v.Page.Store.Plan.Document.Cluster.Get(view.DurationKey) != ""
 }
 
 func leadingNumber(text string) (number float64) {

@@ -243,7 +243,7 @@ func (d drawnPartition) checkCards(v *visitor, cards []sharedCard) {
 		if i == len(cards)-1 {
 			fullStop := regexp.MustCompile(`\.(\D|$)`) // the screen's headline has none
 			assert.Contains(t, fullStop.ReplaceAllString(squeezed(headline), "$1"), fullStop.ReplaceAllString(squeezed(strings.ReplaceAll(c.headline, "&#39;", "'")), "$1"))
-			assert.Equal(t, view.Tried(v.Page.Store.Options), view.Tried(opened.Page.Store.Options))
+			assert.Equal(t, view.Tried(v.Page.Store.Partition.Options), view.Tried(opened.Page.Store.Partition.Options))
 		}
 	}
 }

@@ -94,7 +94,7 @@ func (v *visitor) checkWaysOut(local memory) string {
 	t, shown := v.t, verdictOf(v.answer())
 	reopens := func(way string, opened *visitor) {
 		t.Helper()
-		if assert.Empty(t, opened.Page.Store.LinkProblems, "%s of %s", way, v.Page.Store.Link()) && !opened.Page.Store.Plan.Equal(*v.Page.Store.Plan) {
+		if assert.Empty(t, opened.Page.Store.LinkProblems, "%s of %s", way, v.Page.Store.Link()) && !opened.Page.Store.Plan.Document.Equal(*v.Page.Store.Plan.Document) {
 			assert.Equal(t, shown, verdictOf(opened.answer()), "%s of %s", way, v.Page.Store.Link())
 		}
 	}
@@ -109,7 +109,7 @@ func (v *visitor) checkWaysOut(local memory) string {
 		reopens("the card's link", browse(t, memory{}, h.card.Link))
 		assert.Contains(t, strings.Join(strings.Fields(h.card.Text), " "), strings.Join(strings.Fields(shown[0].(string)), " "), "the card of %s", v.Page.Store.Link())
 	}
-	v.Page.Store.SavePlan(func(file string) {
+	v.Page.Store.Plan.Save(func(file string) {
 		saved, err := view.DecodeDocument("plan.json", []byte(file))
 		require.NoError(t, err, v.Page.Store.Link())
 		opened := browse(t, memory{}, newPlan)
@@ -117,18 +117,18 @@ func (v *visitor) checkWaysOut(local memory) string {
 		reopens("the saved file", opened)
 	})
 	if v.Page.Store.Keep(); len(local) > 0 { // the plan of a link is kept once it is edited
-		reopens("the kept plan", browse(t, local, store.KeptAddress(v.Page.Store.PlanID)))
+		reopens("the kept plan", browse(t, local, store.KeptAddress(v.Page.Store.Plan.ID)))
 	}
 	return h.link
 }
 
 // checkLog is [visitor.checkWaysOut] for the log of a row, whose answer follows from its state.
 func (v *visitor) checkLog(row int) string {
-	v.Page.Store.Solved = v.answer().Solved
-	v.Page.Store.OpenLog(row)
-	v.Page.Store.SetTry("segment.ms", "6h")
+	v.Page.Store.Plan.Solved = v.answer().Solved
+	v.Page.Store.Handover.OpenLog(row)
+	v.Page.Store.Partition.SetTry("segment.ms", "6h")
 	v.Page.Store.Set(link.Record, "1h")
-	v.Page.Store.Cursor = 1 << 27
+	v.Page.Store.Partition.Cursor = 1 << 27
 	fragment := v.Page.Store.SharedLink().Fragment
 	assert.Equal(v.t, v.Page.Store.Link(), fragment)
 	assert.Equal(v.t, v.Page.Store.Link(), browse(v.t, memory{}, fragment).Page.Store.Link())
@@ -170,9 +170,9 @@ func TestEveryWayOutOfThePageReopensItsAnswer(t *testing.T) {
 					p.attempt(func() { p.runOnServiceWith(keys[i]) })
 				}
 				p.enterKeys(keys)
-				drawn := keysIn(p.Page.Store.Plan, p.checkWaysOut(local))
-				if rows := len(view.TopicsOf(p.Page.Store.Plan)); rows > 0 {
-					drawn = append(drawn, keysIn(p.Page.Store.Plan, p.checkLog(rows-1))...)
+				drawn := keysIn(p.Page.Store.Plan.Document, p.checkWaysOut(local))
+				if rows := len(view.TopicsOf(p.Page.Store.Plan.Document)); rows > 0 {
+					drawn = append(drawn, keysIn(p.Page.Store.Plan.Document, p.checkLog(rows-1))...)
 				}
 				undrawn = slices.DeleteFunc(undrawn, func(key string) bool { return slices.Contains(drawn, key) })
 				t.Logf("%d keys are left after plan %d, such as %v", len(undrawn), n, undrawn[:min(len(undrawn), 5)])
@@ -193,7 +193,7 @@ func TestAUsageLimitAloneIsNoChangeOnThePageOrOnItsCard(t *testing.T) {
 		local := memory{}
 		p := &planner{visitor: browse(t, local, store.EmptyChangeLink())}
 		planShapes[len(planShapes)-1](p)
-		p.Page.Store.PlanChange()
+		p.Page.Store.Plan.SwitchToChange()
 		p.typeAll(0, typed)
 		assert.Contains(t, p.answer().Headline.String(), "The data fits", typed)
 		p.checkWaysOut(local)

@@ -13,20 +13,20 @@ func TestChoosingAServiceKeepsTheFourFigures(t *testing.T) {
 	t.Parallel()
 	for name, v := range map[string]*visitor{"typed": growing(t), "example": visit(t, store.GrowthExample.Link())} {
 		figures := func() []string { return []string{v.shows("today:disk"), v.shows(usedToday), v.shows(growthToday)} }
-		typed, plan, headline := figures(), *v.Page.Store.Plan, v.text("sentence")
+		typed, plan, headline := figures(), *v.Page.Store.Plan.Document, v.text("sentence")
 		assert.Contains(t, v.text("cluster"), "Runs on", name)
 		for _, service := range []string{"aiven", "apsaramq", "amazon-msk", "apsaramq"} {
 			assert.Contains(t, v.field("service").choices(), service, name)
 			v.enter("service", service)
 			assert.Equal(t, typed, figures(), "%s on %s", name, service)
-			assert.Equal(t, view.Fit, v.Page.Store.Plan.Question, "%s on %s", name, service)
+			assert.Equal(t, view.Fit, v.Page.Store.Plan.Document.Question, "%s on %s", name, service)
 			assert.Empty(t, v.errors(), "%s on %s", name, service)
 			brokers := v.find(func(c control) bool { return c.name() == "today:brokers" })
 			assert.Equal(t, service == "apsaramq", brokers == nil, "%s on %s", name, service)
 			assert.NotRegexp(t, "empty storage|brokers=\\d+ is ignored", control{v.main}.text(), "%s on %s", name, service)
 		}
 		v.enter("service", "")
-		assert.True(t, v.Page.Store.Plan.Equal(plan), name)
+		assert.True(t, v.Page.Store.Plan.Document.Equal(plan), name)
 		assert.Equal(t, headline, v.text("sentence"), name)
 	}
 }

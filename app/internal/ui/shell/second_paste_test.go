@@ -81,7 +81,7 @@ func (p *paster) join(files ...view.File) {
 
 // declared returns what the plan's files say.
 func (p *paster) declared() map[string]string {
-	all, plan := map[string]string{}, p.Page.Store.Plan
+	all, plan := map[string]string{}, p.Page.Store.Plan.Document
 	for _, row := range append([]view.Row{{Today: slices.Concat(plan.Today, plan.Cluster.Only(link.InstanceKeys...))}}, plan.Topics...) {
 		for _, value := range row.Today {
 			all[row.Name+":"+value.Key] = value.Value
@@ -92,7 +92,7 @@ func (p *paster) declared() map[string]string {
 
 // doubts returns the warnings about the plan's files that bear on the answer.
 func (p *paster) doubts() (texts []string) {
-	inv := answer.Load(answer.Input{Files: p.Page.Store.Plan.Files, Read: formats.ReadFiles}).Inventory()
+	inv := answer.Load(answer.Input{Files: p.Page.Store.Plan.Document.Files, Read: formats.ReadFiles}).Inventory()
 	for _, n := range inv.Warnings {
 		if n.Other.Line > 0 {
 			texts = append(texts, n.Text)
@@ -109,7 +109,7 @@ func TestAPastedResourceReplacesItsEarlierVersionAndNoOther(t *testing.T) {
 		p := newPaster(t, startPage)
 		p.open(manifest(t, current, random.IntN(3)))
 		p.complete()
-		p.Page.Store.Enter(view.RowField(0, "min.insync.replicas"), "2")
+		p.Page.Store.Plan.Enter(view.RowField(0, "min.insync.replicas"), "2")
 		for range 2 {
 			if random.IntN(2) == 0 {
 				p.reload()
@@ -126,12 +126,12 @@ func TestAPastedResourceReplacesItsEarlierVersionAndNoOther(t *testing.T) {
 		fresh := newPaster(t, startPage)
 		fresh.open(manifest(t, current, 0))
 		fresh.complete()
-		fresh.Page.Store.Enter(view.RowField(0, "min.insync.replicas"), "2")
+		fresh.Page.Store.Plan.Enter(view.RowField(0, "min.insync.replicas"), "2")
 		for _, when := range []string{"pasted", "reloaded"} {
 			assert.Equal(t, fresh.declared(), p.declared(), "seed %d, %s", seed, when)
 			assert.Equal(t, fresh.verdict(), p.verdict(), "seed %d, %s", seed, when)
 			assert.Empty(t, p.doubts(), "seed %d, %s", seed, when)
-			assert.Equal(t, "2", p.Page.Store.Plan.Topics[0].Settings.Get("min.insync.replicas"))
+			assert.Equal(t, "2", p.Page.Store.Plan.Document.Topics[0].Settings.Get("min.insync.replicas"))
 			p.reload()
 		}
 	}
@@ -215,7 +215,7 @@ func TestTheExportOfATopicInAModuleNamesItsCall(t *testing.T) {
 		Data: []byte("variable \"name\" {}\nresource \"kafka_topic\" \"this\" {\nname = var.name\npartitions = 6\nreplication_factor = 3\n" +
 			"config = { \"retention.ms\" = 86400000 }\n}\n")})
 	p.complete()
-	p.Page.Store.Enter(view.RowField(slices.IndexFunc(p.Page.Store.Plan.Topics, func(r view.Row) bool { return r.Name == "audit" }), "retention.ms"), "10d")
+	p.Page.Store.Plan.Enter(view.RowField(slices.IndexFunc(p.Page.Store.Plan.Document.Topics, func(r view.Row) bool { return r.Name == "audit" }), "retention.ms"), "10d")
 	for range 2 {
 		assert.Contains(t, fmt.Sprint(p.exported(view.ExportTerraform)), "The call is module.audit in line 5 of infra/topics.tf.")
 		p.reload()

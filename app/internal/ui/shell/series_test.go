@@ -64,7 +64,7 @@ func TestASeriesIsThatOfAWholeTopicUnlessItNamesAPartition(t *testing.T) {
 		p := newPaster(t, ordersPlan)
 		p.useSeries(series)
 		assert.ElementsMatch(t, link.Decode("retention.ms=3d&partitions=12&replication.factor=3"),
-			p.Page.Store.Plan.Topics[0].Settings.Without(view.SeriesKey), c.column)
+			p.Page.Store.Plan.Document.Topics[0].Settings.Without(view.SeriesKey), c.column)
 		want := verdictWithSeries(t, series, c.scope, "")
 		assert.Equal(t, c.scope == "topic", want.Status == answer.StatusOK)
 		assert.Equal(t, want, p.verdict(), c.column)
@@ -72,7 +72,7 @@ func TestASeriesIsThatOfAWholeTopicUnlessItNamesAPartition(t *testing.T) {
 		assert.Equal(t, want, p.verdict(), "after a reload")
 		assert.Equal(t, want, newPaster(t, p.Page.Store.SharedLink().Fragment).verdict(), "from its link")
 		if c.scope == "topic" {
-			p.Page.Store.Enter(view.RowField(0, "partitions"), "48")
+			p.Page.Store.Plan.Enter(view.RowField(0, "partitions"), "48")
 			assert.Equal(t, verdictWithSeries(t, series, c.scope, "&orders:partitions=48"), p.verdict(), "the total stays")
 		}
 	}
@@ -81,27 +81,27 @@ func TestASeriesIsThatOfAWholeTopicUnlessItNamesAPartition(t *testing.T) {
 func TestASeriesChangesOnlyItsTopic(t *testing.T) {
 	t.Parallel()
 	p := newPaster(t, ordersPlan)
-	p.Page.Store.AddTopic()
-	p.Page.Store.Enter(view.RowField(1, store.PerTopic), "100kB/s")
-	before := *p.Page.Store.Plan
+	p.Page.Store.Plan.AddTopic()
+	p.Page.Store.Plan.Enter(view.RowField(1, store.PerTopic), "100kB/s")
+	before := *p.Page.Store.Plan.Document
 	p.Page.Paste([]view.File{twoDays("bytes/s", "")})
 	assert.Regexp(t, `(?s)4 MB/s.*7 MB/s.*2 d`, p.dialog())
 	p.choose("paste-series")
-	require.True(t, p.Page.Store.Plan.Equal(before), "no topic was chosen")
+	require.True(t, p.Page.Store.Plan.Document.Equal(before), "no topic was chosen")
 	p.handle(ui.Event{Act: ui.ActInput, Key: "paste-series-topic", Value: "1"})
 	p.choose("paste-series")
 	p.render()
 	assert.Empty(t, p.errors())
-	assert.Equal(t, before.Topics[0], p.Page.Store.Plan.Topics[0])
+	assert.Equal(t, before.Topics[0], p.Page.Store.Plan.Document.Topics[0])
 	assert.Less(t, len(p.text("topics")), 600, "the points are not listed")
 	require.Len(t, p.seriesLines(), 1)
 	assert.Contains(t, p.seriesLines()[0].text(), "4 MB/s")
 
 	p.use(p.find(func(c control) bool { return c.attribute("aria-label") == "Remove the series" })[0], "")
-	assert.False(t, view.HasThroughput(p.Page.Store.Plan.Topics[1].Settings))
+	assert.False(t, view.HasThroughput(p.Page.Store.Plan.Document.Topics[1].Settings))
 
 	p.useSeries(twoDays(summedColumn, ""))
-	assert.NotEmpty(t, p.Page.Store.Plan.Topics[0].Settings.Get(view.SeriesKey), "the column names it")
+	assert.NotEmpty(t, p.Page.Store.Plan.Document.Topics[0].Settings.Get(view.SeriesKey), "the column names it")
 	p.enter(view.RowField(0, store.PerTopic), "1MB/s")
 	assert.Empty(t, p.seriesLines(), "a typed throughput replaces it")
 }
@@ -111,7 +111,7 @@ func TestASeriesOnTheStartPageOpensAPlan(t *testing.T) {
 	p := newPaster(t, startPage)
 	p.useSeries(twoDays("orders", " B/s"))
 	require.True(t, p.Page.Store.ShowsPlan() && !p.Page.AtStart)
-	assert.Equal(t, "orders", p.Page.Store.Plan.Topics[0].Name)
+	assert.Equal(t, "orders", p.Page.Store.Plan.Document.Topics[0].Name)
 	assert.Contains(t, p.text("sentence"), "Each broker needs 3.")
 
 	p = newPaster(t, startPage)
@@ -121,8 +121,8 @@ func TestASeriesOnTheStartPageOpensAPlan(t *testing.T) {
 	p = newPaster(t, startPage)
 	p.Page.Paste([]view.File{{Data: []byte(`{"status":"success","data":{"resultType":"matrix","result":[{"metric":{"topic":"orders"},"values":[[60,"1e6"],[90000,"1e6"]]}]}}`)}})
 	require.True(t, p.choose("paste-series"))
-	assert.Equal(t, "orders", p.Page.Store.Plan.Topics[0].Name)
-	assert.Equal(t, "1 MB/s", view.SeriesOf(p.Page.Store.Plan.Topics[0].Settings.Get(view.SeriesKey)).Mean)
+	assert.Equal(t, "orders", p.Page.Store.Plan.Document.Topics[0].Name)
+	assert.Equal(t, "1 MB/s", view.SeriesOf(p.Page.Store.Plan.Document.Topics[0].Settings.Get(view.SeriesKey)).Mean)
 }
 
 func TestASeriesIsTheThroughputOfToday(t *testing.T) {
@@ -130,7 +130,7 @@ func TestASeriesIsTheThroughputOfToday(t *testing.T) {
 	series := twoDays(summedColumn, "")
 	want := verdictWithSeries(t, series, "topic", "")
 	typed, declared := newPaster(t, ordersPlan), newPaster(t, startPage)
-	typed.Page.Store.PlanChange()
+	typed.Page.Store.Plan.SwitchToChange()
 	declared.open(view.File{Data: []byte("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: orders}\n" +
 		"spec: {partitions: 12, replicas: 3, config: {retention.ms: 259200000}}\n")})
 	declared.complete()
@@ -144,11 +144,11 @@ func TestASeriesIsTheThroughputOfToday(t *testing.T) {
 		p.enter(view.FactorKey, "1.5x")
 		assert.InEpsilon(t, 1.5*float64(want.Peak), p.verdict().Peak, 0.03)
 		p.enter(view.FactorKey, "")
-		p.Page.Store.Enter(view.RowField(0, "partitions"), "24")
+		p.Page.Store.Plan.Enter(view.RowField(0, "partitions"), "24")
 		assert.InEpsilon(t, want.Peak, p.verdict().Peak, 0.1, "more partitions share the total")
 	}
 
-	typed.Page.Store.Enter(view.RowField(0, "partitions"), "")
+	typed.Page.Store.Plan.Enter(view.RowField(0, "partitions"), "")
 	typed.enter(view.RowField(0, store.PerTopic), "2x")
 	typed.useSeries(series)
 	assert.Equal(t, "2x", typed.shows(view.RowField(0, store.PerTopic)))
@@ -156,7 +156,7 @@ func TestASeriesIsTheThroughputOfToday(t *testing.T) {
 
 	dashboard := newPaster(t, store.GrowthExample.Link())
 	dashboard.useSeries(twoDays(summedColumn, ""))
-	assert.True(t, slices.ContainsFunc(dashboard.Page.Store.Plan.Baseline.Topics, func(r view.Row) bool { return r.Name == "orders" }))
+	assert.True(t, slices.ContainsFunc(dashboard.Page.Store.Plan.Document.Baseline.Topics, func(r view.Row) bool { return r.Name == "orders" }))
 }
 
 func TestASeriesOnPartitionIsDividedAmongThePartitions(t *testing.T) {
@@ -164,7 +164,7 @@ func TestASeriesOnPartitionIsDividedAmongThePartitions(t *testing.T) {
 	p := newPaster(t, "v=1&produce=1MB/s&partitions=12&replication.factor=3&brokers=3&disk=2TB&retention.ms=3d")
 	p.useSeries(twoDays("orders", " B/s"))
 	assert.Len(t, p.seriesLines(), 1)
-	assert.Equal(t, answer.StatusOK, p.Page.Store.Use(view.BriefPanel, p.Page.Store.Request()).Data.Status)
+	assert.Equal(t, answer.StatusOK, p.Page.Store.Use(view.BriefPanel, p.Page.Store.Partition.Request()).Data.Status)
 	p.Page.Store.Set("disk", "1TB")
-	assert.Equal(t, answer.StatusFails, p.Page.Store.Use(view.BriefPanel, p.Page.Store.Request()).Data.Status)
+	assert.Equal(t, answer.StatusFails, p.Page.Store.Use(view.BriefPanel, p.Page.Store.Partition.Request()).Data.Status)
 }

@@ -59,7 +59,7 @@ func (p *paster) checkLink(when string) {
 	require.Empty(p.t, shared.NoLink, when)
 	state, problems := link.Parse(shared.Fragment)
 	assert.Empty(p.t, problems, when)
-	assert.True(p.t, view.DocumentOfLink(state).Equal(*p.Page.Store.Plan), when)
+	assert.True(p.t, view.DocumentOfLink(state).Equal(*p.Page.Store.Plan.Document), when)
 }
 
 func TestAWeekAtFiveMinutesKeepsItsPeakAndHasALink(t *testing.T) {
@@ -89,18 +89,18 @@ func TestAChangeWithAWeekAtFiveMinutesHasALink(t *testing.T) {
 	for row := range 2 {
 		for _, week := range []view.File{fromGrafana(7), inRecords} {
 			p := newPaster(t, twoTopics)
-			p.Page.Store.PlanChange()
+			p.Page.Store.Plan.SwitchToChange()
 			p.useSeriesFor(row, week)
 			p.checkLink("unchanged")
 			for _, tried := range []string{"2x", "5MB/s"} {
-				p.Page.Store.Enter(view.RowField(row, store.PerTopic), tried)
+				p.Page.Store.Plan.Enter(view.RowField(row, store.PerTopic), tried)
 				p.checkLink(tried)
 			}
 		}
 	}
 
 	p := newPaster(t, twoTopics)
-	p.Page.Store.PlanChange()
+	p.Page.Store.Plan.SwitchToChange()
 	p.useSeriesFor(0, fromGrafana(7))
 	p.useSeriesFor(1, fromGrafana(7))
 	p.checkLink("two weeks")
@@ -127,7 +127,7 @@ func TestTheRangeOfSeveralTopicsGivesTheirAverages(t *testing.T) {
 	assert.Contains(t, p.dialog(), "is the average")
 	require.True(t, p.choose("paste-add"), p.dialog())
 	for i, retention := range []string{"3d", "1d"} {
-		settings := p.Page.Store.Plan.Topics[i].Settings
+		settings := p.Page.Store.Plan.Document.Topics[i].Settings
 		assert.Regexp(t, `^4[45]`, settings.Get(store.PerTopic))
 		assert.Equal(t, retention, settings.Get("retention.ms"))
 	}
@@ -143,9 +143,9 @@ func TestASeriesEndsOnlyTheGrowthOfItsTopic(t *testing.T) {
 			p := newPaster(t, fragment)
 			key, isTried := strings.CutPrefix(field, "try:")
 			if isTried || view.IsTodayField(field) {
-				p.Page.Store.PlanChange()
+				p.Page.Store.Plan.SwitchToChange()
 			}
-			p.Page.Store.Enter(key, "5%")
+			p.Page.Store.Plan.Enter(key, "5%")
 			p.Page.Paste([]view.File{series})
 			p.handle(ui.Event{Act: ui.ActInput, Key: "paste-series-topic", Value: "0"})
 			assert.Contains(t, p.dialog(), "the growth of 5% no longer applies", field)
@@ -154,9 +154,9 @@ func TestASeriesEndsOnlyTheGrowthOfItsTopic(t *testing.T) {
 			p.render()
 			assert.Empty(t, p.errors(), field)
 			assert.Equal(t, "ok", p.status(), field)
-			assert.Empty(t, p.Page.Store.GrowthOf(0), field)
+			assert.Empty(t, p.Page.Store.Plan.GrowthOf(0), field)
 			if row, _ := view.ParseField(key); fragment == twoTopics && row == view.ClusterRow {
-				assert.Equal(t, "5%", p.Page.Store.GrowthOf(1), field)
+				assert.Equal(t, "5%", p.Page.Store.Plan.GrowthOf(1), field)
 				assert.Contains(t, p.seriesLines()[0].text(), "without growth", field)
 			}
 			p.checkLink(field)
@@ -164,7 +164,7 @@ func TestASeriesEndsOnlyTheGrowthOfItsTopic(t *testing.T) {
 	}
 
 	p := newPaster(t, twoTopics)
-	p.Page.Store.Enter(view.RowField(1, growth), "5%")
+	p.Page.Store.Plan.Enter(view.RowField(1, growth), "5%")
 	p.Page.Paste([]view.File{twoDays(summedColumn, "")})
 	assert.Contains(t, p.dialog(), "The other values stay", "another topic grows")
 

@@ -41,7 +41,7 @@ func TestPartitionHasAFieldForEachOptionOfItsService(t *testing.T) {
 			v := visit(t, "v=1&produce=1KiB/s&service="+service.ID+"&plan="+plan.ID)
 			v.unfoldSettings()
 			assert.Equal(t, len(service.Plans) > 1, v.has(link.Plan), service.ID)
-			for _, option := range view.ServiceOf(v.Page.Store.Options).Options {
+			for _, option := range view.ServiceOf(v.Page.Store.Partition.Options).Options {
 				assert.True(t, v.has(option.Key), "%s on %s %s", option.Key, service.ID, plan.ID)
 			}
 		}

@@ -35,7 +35,7 @@ func planOf(t *testing.T, cluster string, topics ...string) *visitor {
 }
 
 func (v *visitor) openLog(row int) *visitor {
-	v.Page.Store.OpenLog(row)
+	v.Page.Store.Handover.OpenLog(row)
 	v.render()
 	return v
 }
@@ -89,25 +89,25 @@ func TestLogOfAScannedTopicKeepsTheMetadataTopic(t *testing.T) {
 			replicas = append(replicas, fmt.Sprintf(`{"partition":"%s-0","size":%d,"offsetLag":0,"isFuture":false}`, topic.name, 1_000_000_000>>i))
 		}
 		v := visit(t, store.StartOf(view.RunningView))
-		v.Page.Store.OpenRunning([]view.File{
+		v.Page.Store.Running.Open([]view.File{
 			{Name: "topics.txt", Data: []byte(strings.Join(topics, ""))},
 			{Name: "log-dirs.txt", Data: []byte(`{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/data","error":null,"partitions":[` + strings.Join(replicas, ",") + "]}]}]}\n")},
 		})
 		v.render()
 		assertVerdict := func(from string) {
-			require.Equal(t, "orders", v.Page.Store.Topic.Name)
+			require.Equal(t, "orders", v.Page.Store.Partition.Topic.Name)
 			assert.Equal(t, isAtRisk, v.metadata().Brief.Level == view.Error, "%s, %s: %s", from, metadata, v.metadata().Brief.Headline)
 			assert.Equal(t, isAtRisk, strings.Contains(v.text("sentence"), "At risk"), "%s, %s", from, metadata)
 			assert.Equal(t, isAtRisk, strings.Contains(v.allText(), "Keep metadata for 92 days"), "%s, %s", from, metadata)
 		}
-		plan := v.Page.Store.Use(view.ScanPlanPanel, v.Page.Store.RunningRequest()).Data.Document
-		v.Page.Store.Open(v.Page.Store.ScannedAddress(0))
+		plan := v.Page.Store.Use(view.ScanPlanPanel, v.Page.Store.Running.Request()).Data.Document
+		v.Page.Store.Open(v.Page.Store.Running.ScannedAddress(0))
 		v.render()
 		assertVerdict("the scan")
 
-		v.Page.Store.PlanRunning(plan)
+		v.Page.Store.Handover.PlanRunning(plan)
 		v.render()
-		v.openLog(slices.IndexFunc(v.Page.Store.Plan.Topics, func(row view.Row) bool { return row.Name == "orders" }))
+		v.openLog(slices.IndexFunc(v.Page.Store.Plan.Document.Topics, func(row view.Row) bool { return row.Name == "orders" }))
 		assertVerdict("its plan")
 	}
 }
@@ -124,7 +124,7 @@ func TestLogOfAPlanThatIsTooLongForALinkKeepsItsVerdict(t *testing.T) {
 	assert.NotEmpty(t, v.Page.Store.SharedLink().NoLink)
 	v.Page.Store.Open(v.Page.Store.Address())
 	v.render()
-	assert.Equal(t, "orders", v.Page.Store.Topic.Name)
+	assert.Equal(t, "orders", v.Page.Store.Partition.Topic.Name)
 	assert.Contains(t, v.text("sentence"), "At risk")
 }
 
@@ -177,7 +177,7 @@ func TestLogAgreesWithItsPlan(t *testing.T) {
 			t.Parallel()
 			t.Log(cluster, topics)
 			v := planOf(t, cluster, topics...)
-			plan := v.Page.Store.Use(view.PlanPanel, v.Page.Store.PlanRequest()).Data.Brief
+			plan := v.Page.Store.Use(view.PlanPanel, v.Page.Store.Plan.Request()).Data.Brief
 			require.NotEmpty(t, plan.Headline, v.allText())
 			address := v.Page.Store.Address()
 			for row, topic := range topics {
@@ -219,13 +219,13 @@ func assertSameInstance(t *testing.T, v *visitor, plan view.Brief) {
 	if strings.Contains(plan.Headline.String(), "deletes records early") {
 		topic := regexp.MustCompile(`topic-\d|, not [^,]+`) // of two that keep records equally long, a log names its own
 		assert.Equal(t, topic.ReplaceAllString(plan.Headline.String(), ""), topic.ReplaceAllString(log.Headline.String(), ""))
-		assert.Empty(t, *v.Page.Store.Use(view.FixesPanel, v.Page.Store.Request()).Data, "no finding rests on Kafka's own deletion")
-		assert.Empty(t, v.Page.Store.Use(view.AnswerPanel, v.Page.Store.Request(link.Baseline)).Data.Figures)
+		assert.Empty(t, *v.Page.Store.Use(view.FixesPanel, v.Page.Store.Partition.Request()).Data, "no finding rests on Kafka's own deletion")
+		assert.Empty(t, v.Page.Store.Use(view.AnswerPanel, v.Page.Store.Partition.Request(link.Baseline)).Data.Figures)
 		assert.Empty(t, v.text("results"))
 	}
-	today := v.Page.Store.State
+	today := v.Page.Store.Partition.State
 	for _, fix := range log.Fixes {
-		v.Page.Store.Replace(store.Applied(today, link.Decode(fix.Value)))
+		v.Page.Store.Partition.Replace(store.Applied(today, link.Decode(fix.Value)))
 		fixed, _ := v.Page.TopicBrief(view.Result{}, link.Baseline)
 		assert.NotEqual(t, view.Error, fixed.Level, "%s: %s", fix.Label, fixed.Headline)
 	}
@@ -251,8 +251,8 @@ func TestPlanAppliesAFixOfTheTotalStorage(t *testing.T) {
 		require.NotEmpty(t, v.fixes(), service)
 		require.Equal(t, "storage", v.fixes()[0].attribute("data-key"), service)
 		v.use(v.fixes()[0], "")
-		assert.Empty(t, v.Page.Store.Plan.Cluster.Get("disk"), service)
-		assert.Equal(t, view.OK, v.Page.Store.Use(view.PlanPanel, v.Page.Store.PlanRequest()).Data.Level, "%s: %s", service, v.text("sentence"))
+		assert.Empty(t, v.Page.Store.Plan.Document.Cluster.Get("disk"), service)
+		assert.Equal(t, view.OK, v.Page.Store.Use(view.PlanPanel, v.Page.Store.Plan.Request()).Data.Level, "%s: %s", service, v.text("sentence"))
 	}
 }
 
@@ -262,8 +262,8 @@ func TestLogOfAChangeHasThePlannedRetentionOfTheOtherTopics(t *testing.T) {
 	const cluster = "brokers=3 disk=1TB " + view.MetadataRetention + "=30d"
 	for planned, isAtRisk := range map[string]bool{"90d": true, "14d": false} {
 		v := planOf(t, cluster, orders, audit+" retention.ms="+planned)
-		change := *v.Page.Store.Plan
-		change.Baseline = planOf(t, cluster, orders, audit+" retention.ms=7d").Page.Store.Plan
+		change := *v.Page.Store.Plan.Document
+		change.Baseline = planOf(t, cluster, orders, audit+" retention.ms=7d").Page.Store.Plan.Document
 		v.Page.OpenPlan(change)
 		v.render()
 		assert.Equal(t, isAtRisk, strings.Contains(v.openLog(0).text("sentence"), "At risk"), planned)

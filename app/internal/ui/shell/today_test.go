@@ -50,11 +50,11 @@ func TestEachValueUnderTodayIsTheSimulatedOne(t *testing.T) {
 
 func checkToday(t *testing.T, files []view.File) {
 	p := newPaster(t, newPlan)
-	if p.open(files...); len(p.Page.Store.Plan.Files) == 0 || !view.IsChange(p.Page.Store.Plan) || len(p.Page.Store.Plan.Topics) > 30 {
+	if p.open(files...); len(p.Page.Store.Plan.Document.Files) == 0 || !view.IsChange(p.Page.Store.Plan.Document) || len(p.Page.Store.Plan.Document.Topics) > 30 {
 		return // no column Today shows these files, or it has too many topics to open each
 	}
 	p.render()
-	for row := view.ClusterRow; row < len(p.Page.Store.Plan.Topics); row++ {
+	for row := view.ClusterRow; row < len(p.Page.Store.Plan.Document.Topics); row++ {
 		for _, key := range comparedToday {
 			if row == view.ClusterRow || link.IsTopicSetting(key) {
 				p.handle(ui.Event{Act: ui.ActInput, Key: view.FieldName(row, "another-setting"), Value: key})
@@ -62,10 +62,10 @@ func checkToday(t *testing.T, files []view.File) {
 		}
 	}
 	p.render()
-	read := answer.Load(answer.Input{Files: p.Page.Store.Plan.Files, Read: formats.ReadFiles}).Inventory()
+	read := answer.Load(answer.Input{Files: p.Page.Store.Plan.Document.Files, Read: formats.ReadFiles}).Inventory()
 	ofAll := map[string][]string{}
-	for row, topic := range p.Page.Store.Plan.Topics {
-		simulated, err := answer.Load(answer.Input{Inventory: read, Files: p.Page.Store.Plan.Files, Topic: topic.Name}).Topic(t.Context())
+	for row, topic := range p.Page.Store.Plan.Document.Topics {
+		simulated, err := answer.Load(answer.Input{Inventory: read, Files: p.Page.Store.Plan.Document.Files, Topic: topic.Name}).Topic(t.Context())
 		if err != nil {
 			return // the page shows that error
 		}
@@ -132,12 +132,12 @@ func TestATryForAllTopicsReplacesWhatTheyInherit(t *testing.T) {
 	p.open(view.File{Data: []byte(clusterOfStrimzi)})
 	p.complete()
 	today := p.verdict()
-	p.Page.Store.Enter("segment.bytes", "1GiB")
+	p.Page.Store.Plan.Enter("segment.bytes", "1GiB")
 	assert.Greater(t, p.verdict().Peak, today.Peak)
 	for _, p := range []*paster{p, newPaster(t, p.Page.Store.SharedLink().Fragment)} {
 		assert.Equal(t, 2, strings.Count(p.exported(view.ExportCommand).Text, "--add-config segment.bytes=1073741824"))
 	}
-	p.Page.Store.Enter("segment.bytes", "")
+	p.Page.Store.Plan.Enter("segment.bytes", "")
 	assert.Equal(t, today, p.verdict())
 	assert.Empty(t, p.exported(view.ExportCommand).Text)
 }
@@ -175,9 +175,9 @@ func TestADashboardSpeaksOfItsFields(t *testing.T) {
 	p := newPaster(t, store.EmptyChangeLink())
 	p.render()
 	for _, e := range link.Decode("brokers=6&disk=4TB&disk.used=55%25&topic.produce=8MB/s&retention.ms=7d&replication.factor=3") {
-		p.Page.Store.Enter(view.TodayField(e.Key), e.Value)
+		p.Page.Store.Plan.Enter(view.TodayField(e.Key), e.Value)
 	}
-	p.Page.Store.Enter(link.DiskPrice, "80 EUR/TB")
+	p.Page.Store.Plan.Enter(link.DiskPrice, "80 EUR/TB")
 	p.render()
 	p.enter(view.FactorKey, "11.2MB/s")
 	assert.Equal(t, "1.4x", p.shows(view.FactorKey))
@@ -231,15 +231,15 @@ func TestAMeasurementReplacesWhatWasTypedUnderToday(t *testing.T) {
 		p := newPaster(t, startPage)
 		p.open(view.File{Data: []byte(clusterOfStrimzi)})
 		p.complete()
-		p.Page.Store.Enter(view.RowField(1, "retention.ms"), "4d")
+		p.Page.Store.Plan.Enter(view.RowField(1, "retention.ms"), "4d")
 		p.Page.Paste([]view.File{{Data: []byte(text)}})
 		p.choose("paste-add")
 		require.False(t, p.paste.IsOpen(), p.dialog())
 		if name == "rates" {
 			p.reload()
-			assert.Equal(t, "4MB/s", view.ChangeOf(p.Page.Store.Plan).Entry(0, store.PerTopic).Today)
+			assert.Equal(t, "4MB/s", view.ChangeOf(p.Page.Store.Plan.Document).Entry(0, store.PerTopic).Today)
 		}
-		change := view.ChangeOf(p.Page.Store.Plan)
+		change := view.ChangeOf(p.Page.Store.Plan.Document)
 		assert.False(t, change.HasOwnRate(0), name)
 		assert.Equal(t, "300kB/s", change.Entry(1, store.PerTopic).Today, name)
 		assert.Equal(t, "4d", change.Entry(1, "retention.ms").Try, name)
@@ -252,7 +252,7 @@ func TestTheDatesOfManifestsSayThatTheyCountFromEmptyDisks(t *testing.T) {
 	p.open(view.File{Data: []byte(clusterOfStrimzi)})
 	p.complete()
 	for rate, hasDate := range map[string]bool{"1MB/s": false, "3MB/s": true, "9MB/s": true} {
-		p.Page.Store.Enter(p.today(0, store.PerTopic), rate)
+		p.Page.Store.Plan.Enter(p.today(0, store.PerTopic), rate)
 		p.render()
 		assert.Equal(t, hasDate, strings.Contains(p.text("sentence"), "from empty disks"), p.text("sentence"))
 	}

@@ -45,7 +45,7 @@ func (sh *Shell) valueOf(f textField, text string) string {
 	}
 	shown := []string{f.text, f.unitOf, f.placeholder}
 	if key, isTried := strings.CutPrefix(f.name, store.TryPrefix); isTried {
-		today := sh.Page.Store.VolumeField(key)
+		today := sh.Page.Store.Partition.VolumeField(key)
 		shown = append(shown, today.Text, today.Placeholder)
 	}
 	if f.key() == view.MaxDiskKey {

@@ -35,7 +35,7 @@ const (
 )
 
 func (o *outageEditor) fields(p *ui.Page) ui.Node {
-	all, selected := p.Store.Outages()
+	all, selected := p.Store.Partition.Outages()
 	add := view.Action{Label: "Add an outage", Act: outageAdd}
 	if len(all) == 0 {
 		return ui.El("div.outage-box", ui.El("div.row.outage-row", ui.Button("#"+outageAdd, add)))
@@ -44,7 +44,7 @@ func (o *outageEditor) fields(p *ui.Page) ui.Node {
 	for i, outage := range all {
 		choices = append(choices, view.Choice{Value: ui.Int(i), Label: fmt.Sprintf("Outage %d, from %s", i+1, view.Span(outage.From))})
 	}
-	from, to, problem := p.Store.OutageTexts(all[selected])
+	from, to, problem := p.Store.Partition.OutageTexts(all[selected])
 	input := func(id, label, text string) []any {
 		return []any{ui.El("label", ui.Attrs{"for", id}, label),
 			ui.Input(id, id, text, "size", "8", ui.LikeAttribute, "horizon", "aria-invalid", ui.Bool(problem != ""), "aria-describedby", ui.If(problem != "", "outage-err"))}
@@ -58,34 +58,34 @@ func (o *outageEditor) fields(p *ui.Page) ui.Node {
 }
 
 func (o *outageEditor) handle(p *ui.Page, e ui.Event) bool {
-	all, selected := p.Store.Outages()
+	all, selected := p.Store.Partition.Outages()
 	switch {
 	case e.Act == outageAdd:
 		p.Store.EndGesture()
-		p.Store.AddOutage()
+		p.Store.Partition.AddOutage()
 		p.Focus(outageFrom)
 	case len(all) == 0:
 		return false
 	case e.Act == outageRemove:
 		p.Store.EndGesture()
-		p.Store.SetOutage(store.Outage{From: all[selected].From, To: all[selected].From})
+		p.Store.Partition.SetOutage(store.Outage{From: all[selected].From, To: all[selected].From})
 		p.Focus(outageAdd)
 	case e.Act == ui.ActInput && e.Key == outageWhich:
 		i, _ := strconv.Atoi(e.Value)
-		p.Store.SelectOutage(i)
+		p.Store.Partition.SelectOutage(i)
 	case e.Key != outageFrom && e.Key != outageTo:
 		return false
 	case e.Act == ui.ActInput:
-		from, to, _ := p.Store.OutageTexts(all[selected])
+		from, to, _ := p.Store.Partition.OutageTexts(all[selected])
 		if e.Key == outageFrom {
-			p.Store.TypeOutage(e.Value, to)
+			p.Store.Partition.TypeOutage(e.Value, to)
 		} else {
-			p.Store.TypeOutage(from, e.Value)
+			p.Store.Partition.TypeOutage(from, e.Value)
 		}
 	default:
 		if share := map[string]float64{"ArrowUp": 0.01, "ArrowDown": -0.01}[e.DOM.Get("key").String()]; share != 0 {
 			e.DOM.PreventDefault()
-			p.Store.SetOutage(p.Store.Shifted(all[selected], strings.TrimPrefix(e.Key, "outage-"), share))
+			p.Store.Partition.SetOutage(p.Store.Partition.Shifted(all[selected], strings.TrimPrefix(e.Key, "outage-"), share))
 		}
 	}
 	return true
@@ -94,7 +94,7 @@ func (o *outageEditor) handle(p *ui.Page, e ui.Event) bool {
 // handles draws a grip for each outage, and the two edges of the selected one.
 func (o *outageEditor) handles(p *ui.Page, lanes *view.Lanes) ui.Node {
 	o.page = p
-	all, selected := p.Store.Outages()
+	all, selected := p.Store.Partition.Outages()
 	w := lanes.Window
 	var shapes []ui.Node
 	for i, outage := range all {
@@ -117,14 +117,14 @@ func (o *outageEditor) handles(p *ui.Page, lanes *view.Lanes) ui.Node {
 }
 
 func (o *outageEditor) onDown(ctx app.Context, e app.Event) {
-	all, _ := o.page.Store.Outages()
+	all, _ := o.page.Store.Partition.Outages()
 	i, err := strconv.Atoi(browser.Attribute(e.Get("target"), "data-i"))
 	if err != nil || i >= len(all) {
 		return
 	}
 	e.PreventDefault()
 	browser.CapturePointer(ctx.JSSrc(), e)
-	o.page.Store.SelectOutage(i)
+	o.page.Store.Partition.SelectOutage(i)
 	o.page.Store.EndGesture()
 	o.drag = &outageDrag{browser.Attribute(e.Get("target"), "data-part"), browser.PointIn(ctx.JSSrc(), e).X, all[i]}
 }
@@ -134,7 +134,7 @@ func (o *outageEditor) onMove(ctx app.Context, e app.Event) {
 		ctx.PreventUpdate()
 		return
 	}
-	o.page.Store.SetOutage(o.page.Store.Shifted(o.drag.outage, o.drag.part, browser.PointIn(ctx.JSSrc(), e).X-o.drag.x))
+	o.page.Store.Partition.SetOutage(o.page.Store.Partition.Shifted(o.drag.outage, o.drag.part, browser.PointIn(ctx.JSSrc(), e).X-o.drag.x))
 }
 
 func (o *outageEditor) onUp(app.Context, app.Event) { o.drag = nil }

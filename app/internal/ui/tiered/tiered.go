@@ -19,15 +19,15 @@ type View struct {
 }
 
 func answerRequest(p *ui.Page) view.Request {
-	r := p.Store.Request()
-	_, selected := p.Store.Outages()
+	r := p.Store.Partition.Request()
+	_, selected := p.Store.Partition.Outages()
 	r.Index = int64(selected)
 	return r
 }
 
 // Metadata returns the check of the metadata topic.
 func Metadata(p *ui.Page) store.Result[view.Metadata] {
-	return p.Store.Use(view.MetadataPanel, p.Store.Request(link.MoreTopics, link.TieredTopics))
+	return p.Store.Use(view.MetadataPanel, p.Store.Partition.Request(link.MoreTopics, link.TieredTopics))
 }
 
 // Render draws the view as the parts summary, inputs and details of an embedded page.
@@ -96,8 +96,8 @@ func (v *View) Part(p *ui.Page, name string) any {
 			ui.El("div.row", ui.Buttons(".solid", n.Actions[:min(len(n.Actions), 1)]), ui.Buttons("", n.Actions[min(len(n.Actions), 1):])))
 	}
 
-	chart, cursor := p.Store.RangeRequest(), p.Store.CursorRequest()
-	chart.Range, cursor.Range = p.Store.Range, p.Store.Range // it has its own controls, also in an embed
+	chart, cursor := p.Store.Partition.RangeRequest(), p.Store.Partition.CursorRequest()
+	chart.Range, cursor.Range = p.Store.Partition.Range, p.Store.Partition.Range // it has its own controls, also in an embed
 	if check := Metadata(p); !check.Stale {
 		chart.Orphans, cursor.Orphans = check.Data.Orphans, check.Data.Orphans
 	}
@@ -109,7 +109,7 @@ func (v *View) Part(p *ui.Page, name string) any {
 	if lanes.Data == nil {
 		return p.Timeline.Render(data)
 	}
-	p.Store.Drawn, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
+	p.Store.Partition.Drawn, data.Timeline, data.Segments = &lanes.Data.Timeline, &lanes.Data.Timeline, &lanes.Data.Segments
 	data.Controls, data.Overlay = v.outages.fields(p), v.outages.handles(p, lanes.Data)
 	return ui.El("div.stack.tight#lanes", p.Timeline.Render(data),
 		p.Disclosure("lane-table", "Chart as a table", func() any { return ui.Table(&lanes.Data.Table) }))
@@ -143,7 +143,7 @@ func metadataSection(p *ui.Page, withBrief bool) ui.Node {
 
 func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 	field := func(key string) ui.Node {
-		f := p.Store.Field(key)
+		f := p.Store.Partition.Field(key)
 		f.ID = "m-" + strings.TrimPrefix(f.ID, "f-") // the form has a field for the same key
 		return ui.Field(f)
 	}
@@ -158,7 +158,7 @@ func metadataResult(p *ui.Page, m *view.Metadata, stale bool) ui.Node {
 			ui.El("div.sub", ui.Events(m.Steps), ui.El("div.card", field(view.MetadataRetention), field("remote.outage.tolerated"))),
 			ui.El("div.sub", ui.El("h3", "If all brokers restart"), ui.El("p.small#restart", m.Restart),
 				ui.When(m.Curve.Height > 0, ui.El("figure", ui.Chart(m.Curve), ui.El("div.scrub", ui.El("span"),
-					ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Store.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
+					ui.Slider(restartSlider, "Time of the restart", horizon, horizon.Step(), p.Store.Partition.Time("restart.all", m.RestartAt), view.Span(m.RestartAt))))),
 				field("restart.all"), field("remote.price"))),
 		ui.El("ul.finds", ui.Each(m.Findings[:min(len(m.Findings), 30)], ui.Finding)),
 		ui.El("div#least", tables))
