@@ -17,7 +17,7 @@ func addAverageRate(d *brief.Draft, j *job, all *cluster.Description) {
 	mayBeAverage := func(t cluster.Topic) bool {
 		in := all.TopicInput(&t)
 		peak, length := fit.DailyPeakOf(in)
-		return !peak.Zero() && !in.IsSet(notation.PeakIncluded.Key) && peak.Records() == t.Produce.Records() &&
+		return !peak.Zero() && !in.Has(conf.TopicPeakIncluded) && peak.Records() == t.Produce.Records() &&
 			t.Produce.Above(peak.Scaled(int64(length), int64(units.Day)))
 	}
 	if j.scenario.in.Given("topic.peak") != nil && j.scenario.in.Given(notation.PeakIncluded.Key) == nil && slices.ContainsFunc(all.Topics, mayBeAverage) {

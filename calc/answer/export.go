@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -111,7 +110,7 @@ func (c Change) fromPlannedToday(ctx context.Context) (_ Change, isNew bool) {
 
 // nameOtherTopics makes the export of one topic incomplete if the change has others too.
 func (c Change) nameOtherTopics(e *Exported, topic string, format export.Format) {
-	others, remedy := c.ofOtherTopics(topic), "Export each topic separately."
+	others, remedy := targetsOf(c.ofOtherTopics(topic)), "Export each topic separately."
 	if format == export.KafkaConfigs && c.Before != nil {
 		remedy = "Remove --topic to export the whole change."
 	}
@@ -147,22 +146,21 @@ func (c Change) addedSettings() conf.Edits {
 	return c.added("", before, c.After.in.Input.Settings)
 }
 
-// ofOtherTopics returns the keys of the changed configs and counts that name another topic than the exported one.
-func (c Change) ofOtherTopics(topic string) (keys []string) {
+// ofOtherTopics returns the changed configs and counts that name another topic than the exported one.
+func (c Change) ofOtherTopics(topic string) (others conf.Edits) {
 	changed := c.addedSettings()
 	if c.Before != nil {
 		changed = append(changed, c.After.in.DroppedSince(c.Before.in)...)
 	}
 	for _, p := range changed {
-		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
-		row, _, known := core.SettingOf(key)
-		isOfNewTopic := slices.Contains(c.After.in.Input.AddedTopics(), name)
-		isChange := isNamed && known && (!row.Own || isOfNewTopic || c.changesCount(name, row.Key, p.Value))
-		if isChange && name != topic && name != core.MetadataTopicName && c.After.link == nil {
-			keys = append(keys, p.Target())
+		row, _, known := core.SettingOf(p.Key)
+		isOfNewTopic := slices.Contains(c.After.in.Input.AddedTopics(), p.Topic)
+		isChange := p.Topic != "" && known && (!row.Own || isOfNewTopic || c.changesCount(p.Topic, row.Key, p.Value))
+		if isChange && p.Topic != topic && p.Topic != core.MetadataTopicName && c.After.link == nil {
+			others = append(others, p)
 		}
 	}
-	return keys
+	return others
 }
 
 // changesCount reports whether a setting gives a topic other partitions or replicas than the files do. Otherwise it only describes it.
@@ -181,17 +179,16 @@ func (c Change) applied(topic string, changed conf.Edits) *Scenario {
 	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
 		return c.After.forSelected()
 	}
-	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(key string) bool { // a new topic never runs without its configs
-		name := names.TopicOf(key)
-		return slices.Contains(c.After.in.Input.AddedTopics(), name)
+	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(p conf.Edit) bool { // a new topic never runs without its configs
+		return slices.Contains(c.After.in.Input.AddedTopics(), p.Topic)
 	})
 	for _, p := range c.addedSettings() {
-		if row, synonym, _ := core.SettingOf(p.Target()); synonym != nil && !row.Own && !row.Broker { // a default of all topics
-			replaced = append(replaced, p.Target())
+		if row, synonym, _ := core.SettingOf(p.Key); p.Topic == "" && synonym != nil && !row.Own && !row.Broker { // a default of all topics
+			replaced = append(replaced, p)
 		}
 	}
 	return c.After.forSelected().edited(func(in *scenario.Input) {
-		in.Settings = slices.Concat(in.Settings.Without(replaced...), changed)
+		in.Settings = slices.Concat(in.Settings.Without(targetsOf(replaced)...), changed)
 	})
 }
 
@@ -212,4 +209,12 @@ func twoTopicsInJSON() error {
 // refusal returns an [*Invalid] for settings that are valid, but cannot be exported.
 func refusal(problem, hint string) error {
 	return invalidTopics(&scenario.Review{Arguments: []*units.FieldError{{Problem: problem, Hint: hint}}}, core.Input{}, report.ProblemsJSON)
+}
+
+// targetsOf returns the key of each setting as users write it.
+func targetsOf(settings conf.Edits) (targets []string) {
+	for _, p := range settings {
+		targets = append(targets, p.Target())
+	}
+	return targets
 }

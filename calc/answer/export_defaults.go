@@ -29,7 +29,7 @@ func asBrokerDefaults(settings conf.Edits) (defaults conf.Edits) {
 // typedDefaults returns the topic configs whose broker setting the change names, such as retention.ms for log.retention.hours.
 func (c Change) typedDefaults() (keys []string) {
 	for _, p := range c.addedSettings() {
-		if row, synonym, _ := core.SettingOf(p.Target()); synonym != nil && !row.Own {
+		if row, synonym, _ := core.SettingOf(p.Key); p.Topic == "" && synonym != nil && !row.Own {
 			keys = append(keys, row.Key)
 		}
 	}

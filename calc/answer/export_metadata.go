@@ -26,7 +26,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 		inv = c.Before.Inventory()
 	}
 	now := c.After.in.MetadataSettings()
-	changes := c.added(core.MetadataTopicName+":", old, now)
+	changes := c.added(core.MetadataTopicName, old, now)
 	property := c.added("", oldSettings, c.After.in.Input.Settings).Get(effect.MetadataRetention)
 	if now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property) // an empty one adds nothing
@@ -49,7 +49,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 		baseline = baseline.With("retention.ms", cmp.Or(oldSettings.Get(effect.MetadataRetention), metadataProperty(inv)))
 	}
 	for i := 0; i < len(changes) && t.Read != nil; i++ {
-		if s, _ := t.Read.Setting(changes[i].Target()); s.Origin != kafkaconf.OriginInherited {
+		if s, _ := t.Read.Setting(changes[i].Key); s.Origin != kafkaconf.OriginInherited {
 			baseline = baseline.With(s.Key, s.Value) // a missing setting is empty, and adds nothing
 		}
 	}
@@ -58,9 +58,9 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	t.Before = core.InputOf(slices.Concat(baseline, old))
 	t.After = core.InputOf(slices.Concat(baseline, old, changes))
 	for _, p := range changes {
-		from, _ := t.Before.KafkaValue(p.Target())
-		if to, _ := t.After.KafkaValue(p.Target()); from == to && !running { // the running topic may have another value
-			t.Before.Reset(p.Target())
+		from, _ := t.Before.KafkaValue(p.Key)
+		if to, _ := t.After.KafkaValue(p.Key); from == to && !running { // the running topic may have another value
+			t.Before.Reset(p.Key)
 		}
 	}
 	return t
@@ -90,9 +90,9 @@ func (c Change) changesMoreThanMetadata() bool {
 	return len(c.added("", before.Settings, after.Settings).Without(effect.MetadataRetention, "topic.name", "horizon")) > 0
 }
 
-// added returns the settings that are new, changed or restated. prefix is what their keys lack.
-func (c Change) added(prefix string, before, after conf.Edits) conf.Edits {
+// added returns the settings that are new, changed or restated. topic is the name that they lack, or "".
+func (c Change) added(topic string, before, after conf.Edits) conf.Edits {
 	return slices.DeleteFunc(slices.Clone(after), func(p conf.Edit) bool {
-		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, conf.ReadEdit(prefix+p.Target(), p.Value))
+		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, p.For(cmp.Or(p.Topic, topic)))
 	})
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/fleet"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -23,6 +22,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/solver"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -198,8 +198,7 @@ func answeredSettings(a *Answer) map[string]conf.Edits {
 			count(t.Name, strconv.Itoa(t.Partitions), strconv.Itoa(t.Replication))
 		}
 		for _, p := range solvedConfigs(a) {
-			topic, key, _ := p.Topic, p.Key, p.Topic != ""
-			all[topic] = all[topic].With(key, p.Value)
+			all[p.Topic] = all[p.Topic].With(p.Key, p.Value)
 		}
 	case a.logDirs != nil:
 		for _, t := range cluster.EvaluationOf(a.logDirs).Topics {
@@ -349,9 +348,9 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 		p.assumedReplicas = append(p.assumedReplicas, t.Name)
 	}
 	shared := slices.DeleteFunc(slices.Clone(t.Shared), func(s conf.Edit) bool {
-		row, _, _ := core.SettingOf(s.Target())
-		isOfToday := p.resolved.describesToday && row.Broker && !p.compared.named[s.Target()]
-		return isOfToday || t.IsPastedDefault(s) || s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && p.format != export.Properties
+		row, _, _ := core.SettingOf(s.Key)
+		isOfToday := p.resolved.describesToday && row.Broker && !p.compared.names("", s.Key)
+		return isOfToday || t.IsPastedDefault(s) || s.Sets(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && p.format != export.Properties
 	})
 	all := slices.DeleteFunc(slices.Concat(shared, counts, own), func(s conf.Edit) bool { return p.inherits(t.Name, s) })
 	change := &TopicChange{Name: t.Name, Typed: all, After: core.InputOf(all), today: t.Today}
@@ -372,8 +371,8 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 // inherits reports whether a new topic has a config only from the brokers in the files. Some broker defaults, such as
 // min.insync.replicas, have the name of the topic config.
 func (p *planExport) inherits(topic string, s conf.Edit) bool {
-	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Target())
-	isTyped := p.resolved.source.in.Input.Settings.Has(s.Target(), names.WithTopic(topic, s.Target()))
+	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Key)
+	isTyped := p.resolved.source.in.Input.Settings.Has(s.Key, s.For(topic).Target())
 	isDefault := func(b inventory.Setting) bool { return conf.Edit{Key: b.Key, Value: b.Value} == s }
 	return !isDeclared && !isTyped && slices.ContainsFunc(p.resolved.source.Inventory().Broker, isDefault)
 }
@@ -383,15 +382,15 @@ func (p *planExport) inherits(topic string, s conf.Edit) bool {
 func (p *planExport) addExisting(t scenario.StatedTopic, own conf.Edits) {
 	if t.Runs { // a count that only the sizes suggest is no change
 		own = slices.DeleteFunc(own, func(s conf.Edit) bool {
-			return slices.Contains(countKeys, s.Target()) && t.Today.Overrides.Get(s.Target()) == ""
+			return slices.Contains(countKeys, s.Key) && t.Today.Overrides.Get(s.Key) == ""
 		})
 	}
-	var ofBrokers []string
+	var ofBrokers conf.Edits
 	for _, s := range t.Shared {
-		row, synonym, _ := core.SettingOf(s.Target())
-		isTyped := slices.Contains(p.resolved.source.in.Input.Settings, s) && !s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs)
+		row, synonym, _ := core.SettingOf(s.Key)
+		isTyped := slices.Contains(p.resolved.source.in.Input.Settings, s) && !s.Sets(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs)
 		if t.Runs && isTyped && !row.Own && (row.Broker || synonym != nil) {
-			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
+			ofBrokers = append(ofBrokers, s)
 		}
 	}
 	if ofBrokers != nil {
@@ -497,10 +496,10 @@ func (p *planExport) textOf(t *TopicChange) (o export.Output) {
 
 func (p *planExport) create(t *TopicChange) {
 	var configs conf.Edits
-	elsewhere := map[export.Scope][]string{}
+	elsewhere := map[export.Scope]conf.Edits{}
 	for _, s := range t.Diff(core.Input{}).Settings {
 		if s.Scope != export.TopicScope {
-			elsewhere[s.Scope] = append(elsewhere[s.Scope], s.Key+"="+s.After)
+			elsewhere[s.Scope] = append(elsewhere[s.Scope], conf.Edit{Key: s.Key, Value: s.After})
 		} else if !s.Remove {
 			configs = append(configs, conf.Edit{Key: s.Key, Value: s.After})
 		}
@@ -521,11 +520,11 @@ func (p *planExport) create(t *TopicChange) {
 	p.Text += command
 	p.resolved.order.parts = append(p.resolved.order.parts, exportPart{text: command, created: &created})
 	p.warn(p.resolved.source.tieringWarning(t))
-	if pairs := elsewhere[export.BrokerScope]; pairs != nil {
-		p.leaveToBrokers(pairs)
+	if settings := elsewhere[export.BrokerScope]; settings != nil {
+		p.leaveToBrokers(settings)
 	}
-	if pairs := elsewhere[export.ProducerScope]; pairs != nil {
-		p.warn(fmt.Sprintf("Set %s in the producers. Producer settings are not included.", textfmt.And(pairs)))
+	if settings := elsewhere[export.ProducerScope]; settings != nil {
+		p.warn(fmt.Sprintf("Set %s in the producers. Producer settings are not included.", textfmt.And(brief.Arguments(settings))))
 	}
 	if t.After.Value(conf.Steps) != "" {
 		p.warn("Scheduled changes (steps) are not included. Export each of them as a change of its own.")
@@ -533,9 +532,9 @@ func (p *planExport) create(t *TopicChange) {
 	}
 }
 
-// leaveToBrokers names broker settings, as key=value, that the plan was sized with.
-func (p *planExport) leaveToBrokers(pairs []string) {
-	p.warn(fmt.Sprintf("Set %s on the brokers. Broker settings are not included.", textfmt.And(pairs)))
+// leaveToBrokers names broker settings that the plan was sized with.
+func (p *planExport) leaveToBrokers(settings conf.Edits) {
+	p.warn(fmt.Sprintf("Set %s on the brokers. Broker settings are not included.", textfmt.And(brief.Arguments(settings))))
 	p.Incomplete = true
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/question/scan"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -14,11 +15,7 @@ import (
 func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 	var deletes bool
 	for _, c := range scan.Changes(a.scanned, true) {
-		var settings []string
-		for _, p := range c.Settings {
-			settings = append(settings, p.Target()+"="+p.Value)
-		}
-		title := strings.Join(settings, " ")
+		title := brief.AsTyped(c.Settings...)
 		switch {
 		case c.Move.Steps != nil:
 			moves = c.Move

@@ -15,10 +15,10 @@ import (
 // addTyped adds the change of a topic whose config of today was only typed or declared. Its resource has more than the plan knows, so
 // only the changed lines are written, and no undo command restores a value that nobody has read.
 func (p *planExport) addTyped(t scenario.StatedTopic, own conf.Edits, today scenario.TypedToday) {
-	var ofBrokers []string
+	var ofBrokers conf.Edits
 	for _, s := range t.Shared {
-		if row, _, _ := core.SettingOf(s.Target()); !row.Own && !scenario.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
-			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
+		if row, _, _ := core.SettingOf(s.Key); !row.Own && !scenario.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
+			ofBrokers = append(ofBrokers, s)
 		}
 	}
 	if ofBrokers != nil {

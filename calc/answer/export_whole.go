@@ -95,9 +95,14 @@ func (c Change) exportWhole(ctx context.Context) (Exported, error) {
 // comparedTopics is what the export of a comparison knows beyond its changed side.
 type comparedTopics struct {
 	before  map[string]scenario.StatedTopic
-	named   map[string]bool // the keys of the change, as topic:key
-	unnamed []string        // the topics that a setting without their name can delete records of
-	cutBy   conf.Edit       // such a setting
+	named   map[conf.Edit]bool // the topics and Kafka's keys of the change, without their values
+	unnamed []string           // the topics that a setting without their name can delete records of
+	cutBy   conf.Edit          // such a setting
+}
+
+// names reports whether the change sets a key for a topic, or for all if the name is empty.
+func (c comparedTopics) names(topic, key string) bool {
+	return c.named[conf.Edit{Topic: topic, Key: key}]
 }
 
 // readBaseline notes the topics of today. The error is an [*Invalid].
@@ -106,14 +111,14 @@ func (p *planExport) readBaseline(ctx context.Context) error {
 	if err != nil {
 		return p.resolved.source.invalid(ctx, err, warnings)
 	}
-	c := comparedTopics{before: map[string]scenario.StatedTopic{}, named: map[string]bool{}}
+	c := comparedTopics{before: map[string]scenario.StatedTopic{}, named: map[conf.Edit]bool{}}
 	for _, t := range topics {
 		if p.resolved.guide == nil || p.resolved.guide.Created[t.Name] == nil { // the running cluster shows that a topic of a table is still missing
 			c.before[t.Name] = t
 		}
 	}
 	for _, s := range p.resolved.source.in.SettingsSince(p.resolved.today) {
-		c.named[scenario.KafkaKey(s.Target())] = true
+		c.named[conf.Edit{Topic: s.Topic, Key: scenario.KafkaKey(s.Key)}] = true
 	}
 	p.compared = c
 	return nil
@@ -124,15 +129,13 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own conf.Edits) {
 	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
 	changed := slices.DeleteFunc(own, func(s conf.Edit) bool { return scenario.HasValue(had, s) })
 	var shared conf.Edits
-	var ofBrokers []string
 	for _, s := range t.Shared {
-		if row, _, _ := core.SettingOf(s.Target()); !row.Own && p.compared.named[s.Target()] && !s.SetsUnnamed(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && !slices.Contains(shared, s) {
+		if row, _, _ := core.SettingOf(s.Key); !row.Own && p.compared.names("", s.Key) && !s.Sets(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && !slices.Contains(shared, s) {
 			shared = append(shared, s)
-			ofBrokers = append(ofBrokers, s.Target()+"="+s.Value)
 		}
 	}
-	if ofBrokers != nil {
-		p.leaveToBrokers(ofBrokers)
+	if shared != nil {
+		p.leaveToBrokers(shared)
 	} else if len(changed) == 0 {
 		return
 	}
@@ -144,7 +147,7 @@ func (p *planExport) addCompared(was, t scenario.StatedTopic, own conf.Edits) {
 	if t.Today.Complete && t.Today.Overrides.Get("remote.storage.enable") == "" {
 		change.today.Add("remote.storage.enable", "false") // no default of the brokers turns it on
 	}
-	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s conf.Edit) bool { return p.compared.named[t.Name+":"+s.Target()] })
+	unnamed := slices.DeleteFunc(slices.Concat(shared, changed), func(s conf.Edit) bool { return p.compared.names(t.Name, s.Key) })
 	change.startFrom(p.current(t.Name))
 	if e := change.effectOf(core.InputOf(slices.Concat(before, unnamed)), effect.SetIn); e.Loss == effect.Retained {
 		worst := e.Changes[0]
@@ -177,5 +180,5 @@ func (p *planExport) unnamedLoss() error {
 	const mostNames = 20
 	return refusal(
 		fmt.Sprintf("a setting without a topic's name can delete records of %s", textfmt.And(textfmt.First(c.unnamed, mostNames))),
-		fmt.Sprintf("name each topic that you mean, such as %s:%s=%s", c.unnamed[0], c.cutBy.Key, c.cutBy.Value))
+		fmt.Sprintf("name each topic that you mean, such as %s", c.cutBy.For(c.unnamed[0])))
 }
