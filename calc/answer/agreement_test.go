@@ -177,7 +177,7 @@ func checkEveryFixFits(t *rapid.T, c cluster, sized *answer.Answer) {
 	var fixes [][]core.Pair
 	for _, v := range ask(t, s, answer.Service{ID: "apache-kafka"}).Detail.([]provider.Verdict) {
 		for _, f := range v.Fixes {
-			fixes = append(fixes, append([]core.Pair{{Key: f.Key, Value: f.Value}}, link.PairsOf(f.Also)...))
+			fixes = append(fixes, link.PairsOf(append(conf.Edits{f.Main}, f.Also...)))
 		}
 	}
 	for _, finding := range ask(t, s, answer.Partition{}).Findings(t.Context()) {

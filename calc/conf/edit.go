@@ -55,6 +55,9 @@ func (e Edit) Sets(keys ...ID) bool {
 // SetsUnnamed is [Edit.Sets] for an edit that names no topic.
 func (e Edit) SetsUnnamed(keys ...ID) bool { return e.Topic == "" && e.Sets(keys...) }
 
+// Reaches reports whether the edit names a topic, or none.
+func (e Edit) Reaches(topic string) bool { return e.Topic == "" || e.Topic == topic }
+
 // Target returns the key as users write it, such as orders:retention.ms.
 func (e Edit) Target() string { return kafkanames.WithTopic(e.Topic, e.Key) }
 

@@ -339,13 +339,12 @@ func (r *Request) withinStorage(t *Topic, highest int64) (fixes []Fix) {
 		return nil
 	}
 	for _, f := range a.shrink(&sized, highest) {
-		limit, _ := core.ParseAmount(conf.RetentionBytes, f.Value)
-		own := Fix{Key: "retention.bytes"}.of(t).Key
-		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.changes(), func(p conf.Edit) bool { return p.Target() == own })
+		limit, _ := core.ParseAmount(conf.RetentionBytes, f.Main.Value)
+		changesTopic := len(r.Topics) == 1 || slices.ContainsFunc(f.Edits(), func(p conf.Edit) bool { return p.Topic == t.Name && p.Sets(conf.RetentionBytes) })
 		if !changesTopic || int64(limit) >= highest {
 			continue
 		}
-		if storage.Key != "" {
+		if storage.Main.Key != "" {
 			f, _ = f.with(storage)
 		}
 		fixes = append(fixes, f)

@@ -156,8 +156,8 @@ func TestForcedDeletes(t *testing.T) {
 	assert.Equal(t, "cloud", v.Rule)
 	assert.Contains(t, v.Sentence, "are deleted early")
 	require.NotEmpty(t, v.Fixes)
-	assert.Equal(t, "disk", v.Fixes[0].Key)
-	require.NoError(t, r.Set(v.Fixes[0].Key, v.Fixes[0].Value))
+	assert.Equal(t, "disk", v.Fixes[0].Main.Target())
+	require.NoError(t, r.Set(v.Fixes[0].Main.Target(), v.Fixes[0].Main.Value))
 	assert.Equal(t, Accepted, Decide(Check(r)).Effect, "the disk that is offered is enough")
 }
 

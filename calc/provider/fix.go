@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 )
@@ -14,18 +13,17 @@ import (
 // Fix is a change that resolves a finding. [Request.Apply] applies all its parts.
 type Fix struct {
 	Text string // an imperative clause, such as "set retention.bytes to 44GiB"
-	// Key and Value are the main change, as arguments of [Request.Set]. Key is NAME:key for one of several topics. It is
-	// empty if the fix only removes settings.
-	Key, Value string
-	Also       conf.Edits // further changes, without which the main change would cause another finding
-	Unset      []string   // settings to remove
-	Loses      bool       // the topic retains less data afterwards
+	// Main is the main change. It names its topic if there are several, and is zero if the fix only removes settings.
+	Main  conf.Edit
+	Also  conf.Edits // further changes, without which the main change would cause another finding
+	Unset []string   // settings to remove
+	Loses bool       // the topic retains less data afterwards
 	// OnlyExpired limits Loses to records that are past their retention, as with a smaller segment.
 	OnlyExpired bool
 }
 
 func set(key, value string) Fix {
-	return Fix{Text: "set " + key + " to " + value, Key: key, Value: value}
+	return Fix{Text: "set " + key + " to " + value, Main: conf.Edit{Key: key, Value: value}}
 }
 
 // of restricts a fix to one of several topics.
@@ -33,10 +31,10 @@ func (f Fix) of(t *Topic) Fix {
 	if t.Name == "" {
 		return f
 	}
-	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key. A key may
+	// Options and the placement (reassign) belong to the whole instance, and a fix that only removes settings has no key. The edit may
 	// have its topic already.
-	if _, option := OptionOf(f.Key); f.Key != "" && !option && f.Key != reassign.Key && !names.HasTopic(f.Key) {
-		f.Key = t.Name + ":" + f.Key
+	if _, option := OptionOf(f.Main.Key); f.Main.Key != "" && !option && f.Main.Key != reassign.Main.Key && f.Main.Topic == "" {
+		f.Main.Topic = t.Name
 	}
 	f.Unset = slices.Clone(f.Unset)
 	for i := range f.Unset {
@@ -45,23 +43,23 @@ func (f Fix) of(t *Topic) Fix {
 	return f
 }
 
-// changes returns the keys and values that the fix sets.
-func (f Fix) changes() conf.Edits {
-	if f.Key == "" {
+// Edits returns all that the fix sets.
+func (f Fix) Edits() conf.Edits {
+	if f.Main.Key == "" {
 		return f.Also
 	}
-	return append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...)
+	return append(conf.Edits{f.Main}, f.Also...)
 }
 
 // with combines two fixes. It returns false if both change the same key.
 func (f Fix) with(g Fix) (Fix, bool) {
-	for _, p := range g.changes() {
-		if slices.ContainsFunc(f.changes(), func(q conf.Edit) bool { return q.Target() == p.Target() }) {
+	for _, p := range g.Edits() {
+		if f.Edits().Has(p.Target()) {
 			return f, false
 		}
 	}
 	f.Text += " and " + g.Text
-	f.Also, f.Unset = slices.Concat(f.Also, g.changes()), slices.Concat(f.Unset, g.Unset)
+	f.Also, f.Unset = slices.Concat(f.Also, g.Edits()), slices.Concat(f.Unset, g.Unset)
 	return f, true
 }
 
@@ -74,34 +72,32 @@ func (r *Request) Apply(f Fix) error {
 	r.play = nil // the cached disk simulation is out of date
 	changed := make([]bool, len(r.Topics))
 	var errs []error
-	// edit calls do for each topic that a key addresses, such as orders:retention.ms or retention.ms.
-	edit := func(key string, do func(t *Topic, key string) error) {
-		name, rest, scoped := names.CutTopic(key)
-		// An unnamed topic has no NAME: prefix, so a plain key is the only way to address it. Without such a topic, a plain key is for all.
-		all := !scoped && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Name == "" })
+	// edit calls do for the topic with a name. No name is the only way to address an unnamed topic. Without such a topic, it is for all.
+	edit := func(name string, do func(t *Topic) error) {
+		all := name == "" && !slices.ContainsFunc(r.Topics, func(t Topic) bool { return t.Name == "" })
 		for i := range r.Topics {
 			if all || r.Topics[i].Name == name {
 				changed[i] = true
-				errs = append(errs, do(&r.Topics[i], rest))
+				errs = append(errs, do(&r.Topics[i]))
 			}
 		}
 	}
 	// A change sets the placement, a setting of topics, or an option of the instance.
-	for _, p := range f.changes() {
-		if p.Target() == "log.dirs" { // it only removes the sizes that the user has typed beside the paths
+	for _, p := range f.Edits() {
+		if p.Key == "log.dirs" { // it only removes the sizes that the user has typed beside the paths
 			continue
 		}
-		if p.Target() == reassign.Key { // placement=balanced is neither an option nor a topic setting
-			r.balance(p.Value == reassign.Value)
+		if p.Key == reassign.Main.Key { // placement=balanced is neither an option nor a topic setting
+			r.balance(p.Value == reassign.Main.Value)
 			continue
 		}
-		if _, option := OptionOf(p.Target()); !option {
-			edit(p.Target(), func(t *Topic, key string) error { return t.Set(key, p.Value) })
+		if _, option := OptionOf(p.Key); p.Topic != "" || !option {
+			edit(p.Topic, func(t *Topic) error { return t.Set(p.Key, p.Value) })
 			continue
 		}
 		// The option may be the plan. Another plan can have other topic defaults, and then every topic must be simulated again.
 		old := r.Plan()
-		errs = append(errs, r.Set(p.Target(), p.Value))
+		errs = append(errs, r.Set(p.Key, p.Value))
 		r.shareAgain(p)
 		otherDefaults := !slices.Equal(old.Defaults, r.Plan().Defaults) || !slices.Equal(old.TopicDefaults, r.Plan().TopicDefaults)
 		for i := range r.Topics {
@@ -109,7 +105,8 @@ func (r *Request) Apply(f Fix) error {
 		}
 	}
 	for _, key := range f.Unset {
-		edit(key, func(t *Topic, key string) error { t.unset(key); return nil })
+		removed := conf.ReadEdit(key, "")
+		edit(removed.Topic, func(t *Topic) error { t.unset(removed.Key); return nil })
 	}
 	old := r.shared
 	reachesAll := r.ShareRetention() != old
@@ -144,7 +141,7 @@ func (r *Request) verifyFixes(v *Verdict, all []Verdict) {
 			trial = r.newTrial(v)
 		}
 		for _, f := range proposed {
-			if slices.ContainsFunc(v.Fixes, func(g Fix) bool { return g.Key == f.Key }) {
+			if slices.ContainsFunc(v.Fixes, func(g Fix) bool { return g.Main.Target() == f.Main.Target() }) {
 				continue // the first value that works is the closest
 			}
 			if f, ok := trial.verify(f, mostRepairs); ok && !(f.Loses && v.Effect == Unconfirmed) { // that limit may not exist
@@ -234,7 +231,7 @@ func (t *trial) verify(f Fix, repairs int) (Fix, bool) {
 		for _, repair := range after[i].proposals() {
 			// A repair must not reduce the retention, and usually must not overwrite a key of the fix either.
 			both, ok := f.with(repair)
-			if repair.Key == f.Key && f.Also == nil && t.correctsPurchase() { // a larger size on sale takes the place of the nearest
+			if repair.Main.Target() == f.Main.Target() && f.Also == nil && t.correctsPurchase() { // a larger size on sale takes the place of the nearest
 				both, ok = repair, true
 			}
 			if ok && !shortensRetention(repair) {
@@ -289,7 +286,7 @@ func (t *trial) caused(v Verdict) bool {
 
 func (v *Verdict) sameFinding(w *Verdict) bool { return v.kind == w.kind && v.topic == w.topic }
 
-func shortensRetention(f Fix) bool { return isRetention(names.WithoutTopic(f.Key)) }
+func shortensRetention(f Fix) bool { return isRetention(f.Main.Key) }
 
 func isRetention(key string) bool { return key == "retention.ms" || key == "retention.bytes" }
 

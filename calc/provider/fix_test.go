@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
@@ -21,8 +20,8 @@ func withFix(text string, f Fix) string {
 		key, _, _ := strings.Cut(word, "=")
 		return slices.Contains(f.Unset, key)
 	})
-	for _, p := range f.changes() {
-		if p.Target() != reassign.Key { // it is no option of a request
+	for _, p := range f.Edits() {
+		if p.Target() != reassign.Main.Target() { // it is no option of a request
 			words = append(words, p.Target()+"="+p.Value)
 		}
 	}
@@ -41,7 +40,7 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 			context := fmt.Sprintf("%s %s: %q for %q", s.ID, text, f.Text, v.Sentence)
 			fixed, err := Parse(s, withFix(text, f))
 			require.NoError(t, err, context)
-			if slices.Contains(f.changes(), conf.ReadEdit(reassign.Key, reassign.Value)) {
+			if slices.Contains(f.Edits(), reassign.Main) {
 				fixed.balance(true)
 			}
 			require.NoError(t, core.ValidateTopic(fixed.Input(0)), context)
@@ -57,14 +56,14 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 					require.True(t, old, "%s causes %q", context, after.Sentence)
 				}
 			}
-			for _, p := range f.changes() {
+			for _, p := range f.Edits() {
 				require.NotEqual(t, "cleanup.policy", p.Target(), context)
 			}
 			_, deletes := fixed.policy(&fixed.Topics[0])
 			for _, key := range []string{"retention.ms", "retention.bytes"} {
 				was, _ := r.number(&r.Topics[0], key)
 				if now, _ := fixed.number(&fixed.Topics[0], key); deletes && more(was, now) {
-					require.True(t, f.Loses && strings.HasSuffix(f.Key, key), context)
+					require.True(t, f.Loses && strings.HasSuffix(f.Main.Target(), key), context)
 				}
 			}
 		}
@@ -151,7 +150,7 @@ func TestTieredFixKeepsData(t *testing.T) {
 	require.NoError(t, err)
 	fixes := Decide(Check(r)).Fixes
 	require.Len(t, fixes, 2)
-	assert.Equal(t, "local.retention.bytes", fixes[1].Key)
+	assert.Equal(t, "local.retention.bytes", fixes[1].Main.Target())
 	assert.False(t, fixes[1].Loses)
 
 	fixed := r

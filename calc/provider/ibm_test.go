@@ -192,7 +192,7 @@ func TestIBMCreate(t *testing.T) {
 	assert.False(t, d.Allowed)
 	assert.Equal(t, a.Reserved+4*56_342_085_632, d.After)
 	assert.Less(t, d.Over, 200*units.GiB)
-	assert.Equal(t, []Fix{set("storage", "4TB"), {Text: "set retention.bytes to 2.38GB", Key: "retention.bytes", Value: "2.38GB", Loses: true}}, d.Fixes)
+	assert.Equal(t, []Fix{set("storage", "4TB"), {Text: "set retention.bytes to 2.38GB", Main: conf.Edit{Key: "retention.bytes", Value: "2.38GB"}, Loses: true}}, d.Fixes)
 	assert.Equal(t, int64(0), d.Fit)
 	// Without the second topic there is room.
 	r.Topics = append(r.Topics[:1], r.Topics[2])
@@ -214,8 +214,8 @@ func TestIBMBuys(t *testing.T) {
 	} {
 		got := ""
 		for _, f := range Check(ibm(t, text))[0].Fixes {
-			if f.Key == "storage" {
-				got = f.Value
+			if f.Main.Key == "storage" {
+				got = f.Main.Value
 			}
 		}
 		assert.Equal(t, want, got, text)

@@ -154,7 +154,7 @@ func (r *Rule) broken() string {
 func list(pairs conf.Edits) string {
 	var all []string
 	for _, p := range pairs {
-		all = append(all, "`"+p.Key+"="+p.Value+"`")
+		all = append(all, "`"+p.String()+"`")
 	}
 	return strings.Join(all, ", ")
 }

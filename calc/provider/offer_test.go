@@ -45,7 +45,7 @@ func TestOffers(t *testing.T) {
 		require.NotNil(t, v, c.text)
 		var keys []string
 		for _, f := range v.Fixes {
-			keys = append(keys, f.Key)
+			keys = append(keys, f.Main.Target())
 			fixed, err := Parse(c.service, withFix(c.text, f))
 			require.NoError(t, err)
 			after := verdict(fixed)

@@ -66,7 +66,7 @@ func (r *Request) reserve(rule *Rule) *Verdict {
 		sized, storage := *r, set("storage", SizeText(slices.Max(sizes)))
 		_ = sized.Apply(storage) // the service's own size is valid
 		says := sized.reserve(rule)
-		says.explain(fmt.Sprintf("The largest storage size on %s is %s.", r.who(), storage.Value))
+		says.explain(fmt.Sprintf("The largest storage size on %s is %s.", r.who(), storage.Main.Value))
 		says.require(storage)
 		return says
 	}

@@ -101,10 +101,10 @@ func remedyOf(before *outcome.Outcome, fix remedy.Fix, kind remedy.Kind) Remedy 
 	}
 	var changes, brokerKeys []string
 	for _, p := range fix.Settings {
-		r.Settings = append(r.Settings, Fix{p.Target(), p.Value})
-		changes = append(changes, p.Target()+" to "+p.Value) //text:yes
-		if row, _, _ := core.SettingOf(p.Target()); row.Broker {
-			brokerKeys = append(brokerKeys, p.Target())
+		r.Settings = append(r.Settings, Fix{p.Key, p.Value})
+		changes = append(changes, p.Key+" to "+p.Value) //text:yes
+		if row, _, _ := core.SettingOf(p.Key); row.Broker {
+			brokerKeys = append(brokerKeys, p.Key)
 		} else if dirs := outcome.Placed(a).DirsInUse; p.SetsUnnamed(conf.Disk) && dirs > 1 && fix.After != nil { // a disk alone says so itself
 			effects = append(effects, "The "+p.Value+" are per broker, in "+Number(int64(dirs))+" equal log directories.")
 		}

@@ -26,17 +26,17 @@ type ReachedTopic struct {
 // nothing, because it is then meant to stay. defaults are today's settings of a topic without its own.
 func SparedByCut(limit conf.Edit, defaults core.Input, topics []ReachedTopic) map[string]string {
 	short := effect.Normalized(limit).Value
-	standard, _ := defaults.KafkaValue(limit.Target())
-	isCut, kept := effect.CompareKept(limit.Target(), standard, short) > 0, map[string]string{}
+	standard, _ := defaults.KafkaValue(limit.Key)
+	isCut, kept := effect.CompareKept(limit.Key, standard, short) > 0, map[string]string{}
 	for _, t := range topics {
 		if t.Today == nil {
-			kept[t.Name] = limitText(limit.Target(), standard)
+			kept[t.Name] = limitText(limit.Key, standard)
 			continue
 		}
-		old, _ := t.Today.KafkaValue(limit.Target())
-		order := effect.CompareKept(limit.Target(), old, short)
+		old, _ := t.Today.KafkaValue(limit.Key)
+		order := effect.CompareKept(limit.Key, old, short)
 		if isCut = isCut || order > 0; order < 0 {
-			kept[t.Name] = limitText(limit.Target(), old)
+			kept[t.Name] = limitText(limit.Key, old)
 		}
 	}
 	if !isCut {

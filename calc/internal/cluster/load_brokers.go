@@ -68,19 +68,22 @@ func (l *loader) parseBrokerOverrides(settings conf.Edits) (o brokerOverrides) {
 	count := func(p conf.Edit) int {
 		n, err := parseCount(p.Value)
 		if err != nil || n < 1 || n > MaxDirs || new(core.Input).Set("partitions", p.Value) != nil {
-			l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
+			l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count", Hint: fmt.Sprintf("use a whole number from 1 to %d", MaxDirs)})
 			return 0
 		}
 		return n
 	}
 	for _, p := range settings {
-		switch p.Target() {
+		if p.Topic != "" {
+			continue
+		}
+		switch p.Key {
 		case "brokers":
 			o.count = count(p)
 		case "racks":
 			o.racks = count(p)
 		case "disk":
-			if err := new(core.Input).Set(p.Target(), p.Value); err != nil {
+			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
 				l.reject("", err)
 			}
 			o.disk, _ = units.ParseBytes(p.Value) // 0 for "unlimited"
@@ -92,7 +95,7 @@ func (l *loader) parseBrokerOverrides(settings conf.Edits) (o brokerOverrides) {
 				l.warnOfUnreadSizes(o.dirs)
 				o.counted = false
 			case n < 1 || n > MaxCountedDirs:
-				l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "is not a valid count",
+				l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: "is not a valid count",
 					Hint: fmt.Sprintf("use a whole number from 1 to %d, or paths that are separated by commas", MaxCountedDirs)})
 			default:
 				o.dirs = CountedDirs(n)
@@ -106,7 +109,7 @@ func (l *loader) parseBrokerOverrides(settings conf.Edits) (o brokerOverrides) {
 			var err error
 			l.Description.hasPlacement = true
 			if l.Description.balanced, err = parsePlacement(p.Value); err != nil {
-				l.reject("", core.Problems(err)[0].At(p.Target(), p.Value))
+				l.reject("", core.Problems(err)[0].At(p.Key, p.Value))
 			}
 		}
 	}
@@ -142,7 +145,7 @@ func CountedDir(i int) string {
 func (l *loader) parseLogDirs(p conf.Edit, at Place) []string {
 	dirs, err := placement.ParseLogDirs(cmp.Or(l.Description.Version, units.V4_3), &p.Value, nil, "")
 	if err != nil {
-		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Target(), err), Setting: p.Target()})
+		l.problems.put(&Problem{Place: at, Text: fmt.Sprintf("%s: %v", p.Key, err), Setting: p.Key})
 	}
 	return dirs.Paths
 }

@@ -68,7 +68,7 @@ func SharedWithNone(topics []string, settings conf.Edits) string {
 // AltersTopic reports whether a setting is a topic config or a count, and not a broker's default or a workload.
 func AltersTopic(p conf.Edit) bool {
 	row, synonym, known := core.SettingOf(p.Target())
-	return p.SetsUnnamed(conf.Partitions) || p.SetsUnnamed(conf.ReplicationFactor) || known && synonym == nil && !row.Own && !row.Broker
+	return p.SetsUnnamed(conf.Partitions, conf.ReplicationFactor) || known && synonym == nil && !row.Own && !row.Broker
 }
 
 // brokerSetting returns a key of the broker configuration in the files, or the zero Setting.

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
@@ -33,7 +32,7 @@ func (l *loader) withOwnCount(settings conf.Edits) (names []string) {
 		seen[l.Description.Topics[i].Name] = true
 	}
 	for _, p := range settings {
-		if name, isCount := strings.CutSuffix(p.Target(), ":partitions"); isCount && !seen[name] && core.CheckTopicName(name) == nil {
+		if name := p.Topic; name != "" && p.Sets(conf.Partitions) && !seen[name] && core.CheckTopicName(name) == nil {
 			names = append(names, name)
 			seen[name] = true
 		}

@@ -79,7 +79,7 @@ func (l *loader) remove(ids []int32) {
 // CountBesideRemoval is the problem of a change that has both brokers and [RemoveBrokerKey].
 func CountBesideRemoval(removal conf.Edit) *units.FieldError {
 	return &units.FieldError{
-		Key: removal.Target(), Value: removal.Value, Problem: "conflicts with another number of brokers in the same change",
+		Key: removal.Key, Value: removal.Value, Problem: "conflicts with another number of brokers in the same change",
 		Hint: "use only one of them; to replace a broker, first add the new one to the cluster, and scan again",
 	}
 }
@@ -88,7 +88,7 @@ func CountBesideRemoval(removal conf.Edit) *units.FieldError {
 func (l *loader) removeNamed(p conf.Edit, count int) {
 	const mostListed = 30
 	reject := func(problem, hint string) {
-		l.reject("", &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint})
+		l.reject("", &units.FieldError{Key: p.Key, Value: p.Value, Problem: problem, Hint: hint})
 	}
 	ids, existing := parseBrokerIDs(p.Value), slices.Sorted(slices.Values(idsOf(l.Description.Brokers)))
 	unknown := slices.IndexFunc(ids, func(id int32) bool { return !slices.Contains(existing, id) })

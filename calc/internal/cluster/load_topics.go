@@ -387,18 +387,17 @@ func (l *loader) sortByScope(settings conf.Edits) (shared conf.Edits, own map[st
 	shared, own = make(conf.Edits, 0, len(settings)), map[string]conf.Edits{}
 	ofSelected := 0 // the number of settings without a name in own; those with the name follow, and win
 	for _, p := range settings {
-		name, key, scoped := p.Topic, p.Key, p.Topic != ""
-		switch {
-		case scoped && (IsBrokerKey(key) || key == "horizon" || key == "kafka.version"):
-			l.reject(name, &units.FieldError{Key: key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
-		case scoped && key == "topic.name" && p.Value == name && l.Select == nil: // it would keep equal topics from sharing a simulation
-		case scoped:
-			own[name] = append(own[name], conf.Edit{Key: key, Value: p.Value})
-		case IsBrokerKey(p.Target()) || p.SetsUnnamed(conf.TopicName) && l.Select == nil:
+		switch isNamed := p.Topic != ""; {
+		case isNamed && (IsBrokerKey(p.Key) || p.Sets(conf.Horizon, conf.KafkaVersion)):
+			l.reject(p.Topic, &units.FieldError{Key: p.Key, Value: p.Value, Problem: "applies to the whole cluster", Hint: "set it once, and not for a topic"})
+		case isNamed && p.Sets(conf.TopicName) && p.Value == p.Topic && l.Select == nil: // it would keep equal topics from sharing a simulation
+		case isNamed:
+			own[p.Topic] = append(own[p.Topic], p.For(""))
+		case IsBrokerKey(p.Key) || p.Sets(conf.TopicName) && l.Select == nil:
 		default:
-			if err := new(core.Input).Set(p.Target(), p.Value); err != nil {
+			if err := new(core.Input).Set(p.Key, p.Value); err != nil {
 				l.reject("", err)
-			} else if l.Select != nil && l.OfTopic(p.Target()) {
+			} else if l.Select != nil && l.OfTopic(p.Key) {
 				name := d.Topics[l.Selected].Name
 				own[name] = slices.Insert(own[name], ofSelected, p)
 				ofSelected++
@@ -436,7 +435,7 @@ func (l *loader) checkTopicNames(own map[string]conf.Edits, topicNames []string)
 			l.checkMetadataLimits(own[name])
 		case slices.ContainsFunc(own[name], hasUnknownKey): // with the right key, the settings may add the topic
 			p := own[name][slices.IndexFunc(own[name], hasUnknownKey)]
-			l.reject(name, new(core.Input).Set(p.Target(), p.Value))
+			l.reject(name, new(core.Input).Set(p.Key, p.Value))
 		default:
 			known := topicNames
 			if l.Select != nil && len(topicNames) > 1 && topicNames[l.Selected] == DefaultTopic { // it stands in for a selection that was not found
@@ -451,7 +450,7 @@ func (l *loader) checkTopicNames(own map[string]conf.Edits, topicNames []string)
 }
 
 func hasUnknownKey(p conf.Edit) bool {
-	return slices.ContainsFunc(core.Problems(new(core.Input).Set(p.Target(), p.Value)), func(e *units.FieldError) bool { return e.Problem == core.ProblemUnknownSetting })
+	return slices.ContainsFunc(core.Problems(new(core.Input).Set(p.Key, p.Value)), func(e *units.FieldError) bool { return e.Problem == core.ProblemUnknownSetting })
 }
 
 // overrideOwn applies the settings for one topic, after those for all.
@@ -491,9 +490,9 @@ func unknownTopicHint(name string, known []string, hasRate bool) string {
 // every question checks its retention, and must accept the fix for it.
 func (l *loader) checkMetadataLimits(settings conf.Edits) {
 	for _, p := range settings {
-		err := new(core.Input).Set(p.Target(), p.Value)
-		if err == nil && !p.SetsUnnamed(conf.RetentionMs) && !p.SetsUnnamed(conf.RetentionBytes) {
-			err = &units.FieldError{Key: p.Target(), Value: p.Value, Problem: "needs a file that describes this topic",
+		err := new(core.Input).Set(p.Key, p.Value)
+		if err == nil && !p.Sets(conf.RetentionMs, conf.RetentionBytes) {
+			err = &units.FieldError{Key: p.Key, Value: p.Value, Problem: "needs a file that describes this topic",
 				Hint: "add the output of kafka-topics.sh --describe"}
 		}
 		if err != nil {
@@ -504,7 +503,7 @@ func (l *loader) checkMetadataLimits(settings conf.Edits) {
 
 // setClusterKey applies a valid setting if it belongs to the cluster and not to a topic.
 func (d *Description) setClusterKey(p conf.Edit) bool {
-	switch p.Target() {
+	switch p.Key {
 	case "horizon":
 		d.Horizon, _ = units.ParseMillis(p.Value)
 	case "kafka.version":
@@ -524,7 +523,7 @@ func (l *loader) overrideTopic(t *Topic, settings conf.Edits, scope string) {
 		l.reject(scope, &units.FieldError{Key: "produce", Value: value, Problem: "conflicts with topic.produce", Hint: "set only one of them"})
 	}
 	for _, p := range settings {
-		if err := t.Set(p.Target(), p.Value); err != nil {
+		if err := t.Set(p.Key, p.Value); err != nil {
 			l.reject(scope, err)
 		}
 	}

@@ -20,7 +20,7 @@ type PossibleEnd struct {
 // they are not, or if a throughput or an age shows it.
 func (d *Description) PossibleEndOf(daily usage.DailyGrowth, disks int) (end PossibleEnd, ok bool) {
 	today := beforeChange(d)
-	if today.usageSetting.Target() == "" || PartsOfGrowth(d).Endless > 0 {
+	if today.usageSetting.Key == "" || PartsOfGrowth(d).Endless > 0 {
 		return end, false
 	}
 	var stored, largest units.Bytes

@@ -231,7 +231,7 @@ func ReadChange(p conf.Edit) (value string, problem *units.FieldError) {
 	if problem := rejectPlainNumber(p); problem != nil && (isStart(p) || isRestore(p)) {
 		return "", problem
 	}
-	if isHorizon(p.Key) && !calendar.Parse(p.Value).IsZero() {
+	if isHorizon(p.Target()) && !calendar.Parse(p.Value).IsZero() {
 		return p.Value, nil
 	}
 	if isStart(p) {
@@ -249,7 +249,7 @@ func ReadChange(p conf.Edit) (value string, problem *units.FieldError) {
 	if len(own.in.unreadable) > 0 {
 		return "", own.in.unreadable[0]
 	}
-	if settings == nil || !notation.IsKey(p.Key) {
+	if settings == nil || p.Topic != "" || !notation.IsKey(p.Key) {
 		return p.Value, nil
 	}
 	r, problem := notation.Read(p.Key, p.Value) // a command leaves this problem to its question

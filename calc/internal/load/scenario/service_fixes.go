@@ -18,7 +18,7 @@ const mostRestated = 3
 // AsSettings returns the fixes as the user must enter them. It leaves out those that no short list of settings expresses.
 func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 	for _, f := range fixes {
-		changesDisks := f.Key == "disk" || f.Also.Has("disk")
+		changesDisks := f.Edits().Has("disk")
 		if changesDisks && c.keepsDisks {
 			continue
 		}
@@ -28,7 +28,7 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 		switch topics := c.Request.Topics; {
 		case len(topics) == 1 && topics[0].Name != "":
 			all = append(all, c.naming(topics[0].Name, f))
-		case len(topics) > 1 && f.Loses && !f.OnlyExpired && link.IsTopicSetting(f.Key):
+		case len(topics) > 1 && f.Loses && !f.OnlyExpired && f.Main.Topic == "" && link.IsTopicSetting(f.Main.Key):
 			if f, ok := c.sparingNamedTopics(f); ok {
 				all = append(all, f)
 			}
@@ -41,15 +41,15 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 
 // naming adds the name of the only topic to the keys that the user has entered with that name.
 func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
-	named := func(key string) string {
-		if c.settings.Has(topic + ":" + key) {
-			return topic + ":" + key
+	named := func(e conf.Edit) conf.Edit {
+		if own := e.For(topic); e.Topic == "" && c.settings.Has(own.Target()) {
+			return own
 		}
-		return key
+		return e
 	}
-	f.Key, f.Also = named(f.Key), slices.Clone(f.Also)
-	for i := range f.Also {
-		f.Also[i] = conf.ReadEdit(named(f.Also[i].Target()), f.Also[i].Value)
+	f.Main, f.Also = named(f.Main), slices.Clone(f.Also)
+	for i, e := range f.Also {
+		f.Also[i] = named(e)
 	}
 	return f
 }
@@ -59,15 +59,15 @@ func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 func (c *ServiceCheck) sparingNamedTopics(f provider.Fix) (_ provider.Fix, ok bool) {
 	restated := 0
 	for i, t := range c.Request.Topics[:c.inheriting] {
-		if t.Name == "" || c.settings.Has(t.Name+":"+f.Key) {
+		if t.Name == "" || c.settings.Has(f.Main.For(t.Name).Target()) {
 			continue
 		}
 		if restated++; restated > mostRestated {
 			return f, false
 		}
-		value := c.Request.Input(i).Get(f.Key)
-		f.Also = append(slices.Clip(f.Also), conf.Edit{Topic: t.Name, Key: f.Key, Value: value})
-		f.Text += fmt.Sprintf(" and keep %s=%s on topic %s", f.Key, value, t.Name)
+		value := c.Request.Input(i).Get(f.Main.Key)
+		f.Also = append(slices.Clip(f.Also), conf.Edit{Topic: t.Name, Key: f.Main.Key, Value: value})
+		f.Text += fmt.Sprintf(" and keep %s=%s on topic %s", f.Main.Key, value, t.Name)
 	}
 	return f, true
 }

@@ -67,14 +67,14 @@ func (r *RemoteSegments) AddLogs(before sim.LogConfig, daily units.Bytes, partit
 func withLimits(log sim.LogConfig, fix conf.Edits) sim.LogConfig {
 	for _, p := range fix {
 		alone, _ := core.Alone(p.Key, p.Value)
-		switch p.Target() {
-		case conf.SegmentMs.String():
+		switch {
+		case p.SetsUnnamed(conf.SegmentMs):
 			log.SegmentMs = alone.Value(conf.SegmentMs)
-		case conf.SegmentBytes.String():
+		case p.SetsUnnamed(conf.SegmentBytes):
 			log.SegmentBytes = alone.Value(conf.SegmentBytes)
-		case conf.RetentionMs.String():
+		case p.SetsUnnamed(conf.RetentionMs):
 			log.RetentionMs = alone.Value(conf.RetentionMs)
-		case conf.RetentionBytes.String():
+		case p.SetsUnnamed(conf.RetentionBytes):
 			log.RetentionBytes = alone.Value(conf.RetentionBytes)
 		}
 	}

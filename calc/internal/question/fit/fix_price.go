@@ -36,7 +36,7 @@ func remoteSegments(d *cluster.Description, settings conf.Edits) string {
 func RemoteSegmentsAfter(r provider.Request, f provider.Fix) string {
 	var remote outcome.RemoteSegments
 	for i, t := range r.Topics {
-		remote.Add(r.Input(i), 1, reaching(t.Name, append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...)))
+		remote.Add(r.Input(i), 1, reaching(t.Name, f.Edits()))
 	}
 	return remote.Clause()
 }

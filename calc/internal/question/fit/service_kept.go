@@ -44,7 +44,7 @@ func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter boo
 		return strings.HasSuffix(p.Target(), "partitions") || strings.HasSuffix(p.Target(), "retention.bytes")
 	}
 	changed := r
-	if !decidesTime(conf.ReadEdit(f.Key, "")) && !slices.ContainsFunc(f.Also, decidesTime) || changed.Apply(f) != nil {
+	if !slices.ContainsFunc(f.Edits(), decidesTime) || changed.Apply(f) != nil {
 		return nil, false
 	}
 	for i := range r.Topics {
@@ -118,13 +118,13 @@ func cutByDefault(r *provider.Request, topic int) *brief.CutShort {
 
 // SetsUnreachedLimit reports whether a fix only sets a size limit that no partition reaches at its throughput.
 func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
-	size, isLimit := core.ParseAmount(conf.RetentionBytes, f.Value)
+	size, isLimit := core.ParseAmount(conf.RetentionBytes, f.Main.Value)
 	if !isLimit || len(f.Also)+len(f.Unset) > 0 {
 		return false
 	}
 	isSet := false
 	for i, t := range r.Topics {
-		if f.Key != "retention.bytes" && f.Key != t.Name+":retention.bytes" {
+		if !f.Main.Sets(conf.RetentionBytes) || !f.Main.Reaches(t.Name) {
 			continue
 		}
 		largest, isBounded := changedSide{input: r.Input(i)}.largestPartition(nil, 0)

@@ -71,7 +71,7 @@ func LowerAgeBound(s *Search) []Option {
 	log := s.Log
 	log.SegmentMs = max(SegmentTime(ages.Retention), shortest)
 	after, _ := limit.AgesOf(s.Simulated.Scenario, log)
-	return s.atBound(set("segment.ms", log.SegmentMs.Text()), &bound{
+	return s.atBound(conf.SegmentMs.To(log.SegmentMs), &bound{
 		rate:    measured.Over(log.SegmentBytes/2, ages.Segment), // a segment does not fill before it rolls
 		promise: explain.StayEffect(after.Most),
 		holds:   func(t *Trial) bool { return t.Ages.AtDeletion.High <= after.Most },
@@ -84,7 +84,7 @@ func LowerSizeBound(s *Search) []Option {
 	if !s.hasOnlyBounds() || log.Compact || log.SegmentBytes <= local.Bytes || local.Bytes < 8*units.MiB {
 		return nil
 	}
-	log.SegmentBytes = s.powerOfTwo("segment.bytes", local.Bytes/8)
+	log.SegmentBytes = s.powerOfTwo(conf.SegmentBytes, local.Bytes/8)
 	replica, _ := outcome.ReplicaAtLimit(s.Simulated.Scenario, log)
 	within := units.Hour
 	if limit.Expires(log) {
@@ -93,7 +93,7 @@ func LowerSizeBound(s *Search) []Option {
 	rate := measured.Over(replica, within) // the limit deletes before the retention time does
 	scenario := s.Simulated.Scenario
 	window := intmath.Add(limit.Window(log, limit.CheckInterval(scenario, log)), limit.UploadWait(scenario, log))
-	return s.atBound(set("segment.bytes", log.SegmentBytes.Text()), &bound{
+	return s.atBound(conf.SegmentBytes.To(log.SegmentBytes), &bound{
 		rate:    rate,
 		promise: explain.LimitEffect(replica),
 		holds:   func(t *Trial) bool { return t.Peak.Log.Bytes <= replica+rate.In(window) },

@@ -14,9 +14,9 @@ import (
 // This file has the candidates for compacted topics.
 
 func (s *Search) cleanerOn() conf.Edits {
-	enable := set("log.cleaner.enable", "true")
+	enable := conf.LogCleanerEnable.To(true)
 	if key := s.CleanerKey(); key != enable.Key {
-		return conf.Edits{set(key, "1"), enable}
+		return conf.Edits{{Key: key, Value: "1"}, enable}
 	}
 	return conf.Edits{enable}
 }
@@ -38,7 +38,7 @@ func (s *Search) cleanSooner(room units.Bytes) (o Option) {
 	}
 	settings := conf.Edits{s.smallerSegments(room / 16)}
 	if s.Log.MinCleanableRatio > sim.WholeRatio/5 {
-		settings = append(settings, set("min.cleanable.dirty.ratio", "0.2"))
+		settings = append(settings, conf.MinCleanableDirtyRatio.ToText("0.2"))
 	}
 	if segment, _ := s.LargestSegment(); s.Peak.Log.Bytes > 4*segment { // most of the log is in rolled segments
 		slices.Reverse(settings)
@@ -54,12 +54,12 @@ func DeleteCompactedOnTime(s *Search) []Option {
 	roll := s.rollFor(limit)
 	// Segments that fill within a fraction of the retention time leave no room for merging across it.
 	var small conf.Edit
-	if size := s.powerOfTwo("segment.bytes", s.Simulated.Scenario.MeanBytes(limit/10)); size < s.Log.SegmentBytes {
-		small = set("segment.bytes", size.Text())
+	if size := s.powerOfTwo(conf.SegmentBytes, s.Simulated.Scenario.MeanBytes(limit/10)); size < s.Log.SegmentBytes {
+		small = conf.SegmentBytes.To(size)
 	}
 	o := Option{attempts: cumulative(s.lessDelay(s.Overstay())), needsSpace: true}
 	// Segments that expire before they may be cleaned are never merged.
-	o.attempts = append(o.attempts, conf.Edits{small}, conf.Edits{roll, set("min.compaction.lag.ms", limit.Text())})
+	o.attempts = append(o.attempts, conf.Edits{small}, conf.Edits{roll, conf.MinCompactionLagMs.To(limit)})
 	return []Option{o}
 }
 
@@ -71,7 +71,7 @@ func CompactSooner(s *Search) []Option {
 	for _, to := range []units.Millis{max(want, units.Hour), units.Hour, 10 * units.Minute} {
 		fixes = append(fixes, shorterTime("segment.ms", s.Log.SegmentMs, to))
 	}
-	smaller := set("segment.bytes", s.powerOfTwo("segment.bytes", max(k.LiveBytes, outcome.LargeActive)).Text())
+	smaller := conf.SegmentBytes.To(s.powerOfTwo(conf.SegmentBytes, max(k.LiveBytes, outcome.LargeActive)))
 	if s.LongestRollKey() == "segment.bytes" && stats.LongestActive <= 2*units.Hour {
 		fixes = slices.Insert(fixes, 0, smaller)
 	}
@@ -96,7 +96,7 @@ func LargerDedupeBuffer(s *Search) []Option {
 	var fixes conf.Edits
 	for _, n := range []int64{keys / 2, keys + 1} {
 		if n > k.MapKeys {
-			fixes = append(fixes, set("log.cleaner.dedupe.buffer.size", s.roundUp(k.DedupeBufferFor(n))))
+			fixes = append(fixes, conf.LogCleanerDedupeBufferSize.ToText(s.roundUp(k.DedupeBufferFor(n))))
 		}
 	}
 	return []Option{either(slices.Compact(fixes)...)}

@@ -60,12 +60,20 @@ func (s *Search) retainLess(room units.Bytes) (attempts []conf.Edits) {
 	return append(attempts, s.sizeLimits(cumulative(s.lessExcess(room/16)))...)
 }
 
-// localKey returns the setting that limits the brokers' copy of the log.
-func (s *Search) localKey(key string) string {
+// timeKey returns the setting that limits the brokers' copy of the log by time.
+func (s *Search) timeKey() conf.Key[units.Millis] {
 	if s.Log.TieredCopy() {
-		return "local." + key
+		return conf.LocalRetentionMs
 	}
-	return key
+	return conf.RetentionMs
+}
+
+// sizeKey returns the setting that limits that copy by size.
+func (s *Search) sizeKey() conf.Key[units.Bytes] {
+	if s.Log.TieredCopy() {
+		return conf.LocalRetentionBytes
+	}
+	return conf.RetentionBytes
 }
 
 // timeLimits returns retention times with which a replica should fit into some room, the longest first: for the average throughput,
@@ -114,7 +122,7 @@ func (s *Search) timeLimit(ms units.Millis) conf.Edit {
 	if current := outcome.LocalRetention(s.Log).Ms; ms < unit || current >= 0 && ms >= current {
 		return conf.Edit{}
 	}
-	return set(s.localKey("retention.ms"), ms.Text())
+	return s.timeKey().To(ms)
 }
 
 // sizeLimits returns attempts with the largest size limit that fits: alone, and with each of some further settings. Only the
@@ -136,7 +144,7 @@ func (s *Search) sizeLimits(further []conf.Edits) (attempts []conf.Edits) {
 			continue
 		}
 		if current := outcome.LocalRetention(s.Log).Bytes; current < 0 || size < current {
-			change = slices.Insert(change, 0, set(s.localKey("retention.bytes"), s.Units.SettingDown(size)))
+			change = slices.Insert(change, 0, s.sizeKey().ToText(s.Units.SettingDown(size)))
 		}
 		if size >= limited.Replica(size)/4*3 {
 			attempts = append(attempts, change)
@@ -151,8 +159,8 @@ func (s *Search) sizeLimits(further []conf.Edits) (attempts []conf.Edits) {
 func LowerSizeLimit(s *Search) []Option {
 	l, _ := outcome.SizeLimitOf(s.Simulated)
 	share := max(0, brief.Limit(s.Goals.Limit()).Of(l.Dir.Size)-l.Dir.Others) / units.Bytes(max(1, l.Dir.Replicas))
-	segment := min(s.Log.SegmentBytes, s.powerOfTwo("segment.bytes", share/4))
-	return []Option{{attempts: s.sizeLimits([]conf.Edits{{set("segment.bytes", segment.Text())}})}}
+	segment := min(s.Log.SegmentBytes, s.powerOfTwo(conf.SegmentBytes, share/4))
+	return []Option{{attempts: s.sizeLimits([]conf.Edits{{conf.SegmentBytes.To(segment)}})}}
 }
 
 // NameDisk proposes a size for a disk that has none yet.
@@ -161,13 +169,13 @@ func NameDisk(s *Search) []Option {
 	if a == nil {
 		return nil
 	}
-	return []Option{either(set("disk", s.Units.SettingUp(brief.Limit(s.Goals.Limit()).Disk(outcome.BrokerPeak(a)))))}
+	return []Option{either(conf.Disk.ToText(s.Units.SettingUp(brief.Limit(s.Goals.Limit()).Disk(outcome.BrokerPeak(a)))))}
 }
 
 // LongerHorizon simulates until the answer no longer changes.
 func LongerHorizon(s *Search) []Option {
 	if extended := s.BeyondHorizon(); extended != nil {
-		return []Option{either(set("horizon", extended.Scenario.Horizon().Text()))}
+		return []Option{either(conf.Horizon.To(extended.Scenario.Horizon()))}
 	}
 	return nil
 }

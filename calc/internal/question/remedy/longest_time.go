@@ -57,7 +57,7 @@ func unitOfRetention(t units.Millis) units.Millis {
 
 // withLongestTime raises the retention time of a fix for the disks, which is only an estimate. It returns any other fix as it is.
 func (v *verifier) withLongestTime(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Target() == v.search.localKey("retention.ms") })
+	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Sets(v.search.timeKey()) })
 	if i < 0 || !o.lastResort || !v.target.Kind.IsOfDisk() || fix.WorstAfter().Size == 0 {
 		return fix
 	}

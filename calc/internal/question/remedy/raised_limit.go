@@ -13,7 +13,7 @@ import (
 // withLargestLimit raises the size limit of a fix, which every partition can reach, to the largest one that fits at the known traffic.
 // It returns any other fix as it is.
 func (v *verifier) withLargestLimit(fix *Fix, o Option) *Fix {
-	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Target() == v.search.localKey("retention.bytes") })
+	i := slices.IndexFunc(fix.Settings, func(p conf.Edit) bool { return p.Sets(v.search.sizeKey()) })
 	if i < 0 || v.search.Compare == nil || !v.target.Kind.IsOfDisk() || outcome.IsExample(v.search.Simulated) {
 		return fix
 	}

@@ -10,7 +10,7 @@ import (
 
 // This file has the candidates that make retention do what its settings say.
 
-var appendTime = set("message.timestamp.type", "LogAppendTime") //text:no
+var appendTime = conf.MessageTimestampType.To(conf.LogAppendTime)
 
 // UseAppendTime replaces the producers' timestamps.
 func UseAppendTime(*Search) []Option {
@@ -95,7 +95,7 @@ func (s *Search) earlierFirstCheck(want units.Bytes) conf.Edit {
 // RaiseSizeLimit makes room for the whole retention time.
 func RaiseSizeLimit(s *Search) []Option {
 	need := max(s.Simulated.Scenario.MeanBytes(s.Log.RetentionMs), s.Simulated.Scenario.MostBytes(s.Log.RetentionMs))
-	return []Option{{attempts: []conf.Edits{{set("retention.bytes", s.roundUp(need))}}, needsSpace: true}}
+	return []Option{{attempts: []conf.Edits{{conf.RetentionBytes.ToText(s.roundUp(need))}}, needsSpace: true}}
 }
 
 // SegmentsWithinLimit makes segments smaller than the size limit.
@@ -126,16 +126,16 @@ func StopGrowth(s *Search) []Option {
 	limit := Option{lastResort: true}
 	switch _, slow := s.SlowGrowth(); {
 	case s.Growth == outcome.GrowthNoRetention && s.Log.TieredCopy():
-		return []Option{either(set("local.retention.ms", "1d"))}
+		return []Option{either(conf.LocalRetentionMs.To(units.Day))}
 	case slow:
 		return nil
 	case s.Growth == outcome.GrowthUniqueKeys:
 		if given, _ := s.GivenRetention(); given != nil {
-			policy := set("cleanup.policy", "compact,delete")
+			policy := conf.CleanupPolicy.To(conf.Compact | conf.Delete)
 			limit.attempts = []conf.Edits{{policy}, {policy, s.rollFor(s.Log.RetentionMs)}}
 		}
 	case s.Growth == outcome.GrowthNeverCleaned:
-		return []Option{either(set("min.cleanable.dirty.ratio", "0.5"))}
+		return []Option{either(conf.MinCleanableDirtyRatio.ToText("0.5"))}
 	case s.Growth == outcome.GrowthSlowUpload:
 		faster := s.roundUp(outcome.Times(s.Simulated.Scenario.MeanBytes(units.Second), 2))
 		switch key := outcome.UploadLimit(s.Simulated); key {
@@ -143,20 +143,20 @@ func StopGrowth(s *Search) []Option {
 			remote, _ := s.Simulated.Scenario.Remote()
 			return []Option{s.largerSegments(int64(remote.UploadLatency/max(s.ActiveTime(), 1)) + 2)}
 		case "remote.upload.rate":
-			return []Option{either(set(key, faster+"/s"))}
+			return []Option{either(conf.RemoteUploadRate.ToText(faster + "/s"))}
 		default:
-			return []Option{either(set(key, faster))}
+			return []Option{either(conf.Edit{Key: key, Value: faster})}
 		}
 	case s.Growth == outcome.GrowthNoRetention:
-		limit.attempts = []conf.Edits{{set("retention.ms", "7d")}}
+		limit.attempts = []conf.Edits{{conf.RetentionMs.To(7 * units.Day)}}
 		limit.caveat = explain.OnlyTheDefault
 	case s.Growth == outcome.GrowthNoPolicy:
-		limit.attempts = []conf.Edits{{set("cleanup.policy", "delete")}}
+		limit.attempts = []conf.Edits{{conf.CleanupPolicy.To(conf.Delete)}}
 	}
 	return []Option{limit}
 }
 
 // EnableTiering makes a local retention apply.
 func EnableTiering(*Search) []Option {
-	return []Option{either(set("remote.storage.enable", "true"))}
+	return []Option{either(conf.RemoteStorageEnable.To(true))}
 }

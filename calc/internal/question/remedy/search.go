@@ -142,7 +142,7 @@ func (f *Fix) OnlyHorizon() bool {
 // ChangesKafka reports whether the fix has a Kafka config, as opposed to hardware or the simulation itself.
 func (f *Fix) ChangesKafka() bool {
 	return slices.ContainsFunc(f.Settings, func(p conf.Edit) bool {
-		row, _, known := core.SettingOf(p.Target())
+		row, _, known := core.SettingOf(p.Key)
 		return known && !row.Own
 	})
 }

@@ -2,7 +2,6 @@ package remedy
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -17,12 +16,12 @@ import (
 func (s *Search) indexSizeFor(segment units.Bytes) units.Bytes {
 	const timeEntry = 12 // bytes; larger than an offset entry
 	entries := segment/max(s.Log.IndexIntervalBytes, sim.BatchHeader) + 2
-	return s.powerOfTwo("segment.index.bytes", 4*entries*timeEntry)
+	return s.powerOfTwo(conf.SegmentIndexBytes, 4*entries*timeEntry)
 }
 
 // LargerIndex lets segments reach segment.bytes.
 func LargerIndex(s *Search) []Option {
-	index := set("segment.index.bytes", s.indexSizeFor(s.Log.SegmentBytes).Text())
+	index := conf.SegmentIndexBytes.To(s.indexSizeFor(s.Log.SegmentBytes))
 	// Segments that are no longer cut short may keep records for too long.
 	roll := s.rollFor(s.Log.RetentionMs)
 	return []Option{{attempts: []conf.Edits{{index}, {index, roll}}, needsSpace: true}}
@@ -34,7 +33,7 @@ func FewerMaps(s *Search) []Option {
 	if n, given := s.Simulated.Scenario.Brokers(); given && s.Counts.MemoryMaps <= outcome.MapLimit {
 		replicas := s.Simulated.Scenario.Partitions() * s.Simulated.Scenario.ReplicationFactor()
 		fit := outcome.MapLimit / s.Counts.MemoryMaps
-		more := either(set("brokers", strconv.FormatInt(max(n+1, (replicas+fit-1)/fit), 10)))
+		more := either(conf.Brokers.To(max(n+1, (replicas+fit-1)/fit)))
 		more.caveat = brief.NeedsReassignment{}
 		options = append(options, more)
 	}
@@ -53,17 +52,17 @@ func (s *Search) largerSegments(factor int64) (o Option) {
 		var attempt conf.Edits
 		size, _ := s.LargestSegment()
 		// Larger segments than Kafka's default are valid, but leave no margin below the 2 GiB limit of file positions.
-		if want := s.powerOfTwo("segment.bytes", min(outcome.Times(size, times), units.GiB)); want > s.Log.SegmentBytes {
-			attempt = append(attempt, set("segment.bytes", want.Text()))
+		if want := s.powerOfTwo(conf.SegmentBytes, min(outcome.Times(size, times), units.GiB)); want > s.Log.SegmentBytes {
+			attempt = append(attempt, conf.SegmentBytes.To(want))
 			size = want
 		}
 		if active := s.ActiveTime(); active < outcome.MaxHorizon/units.Millis(times) {
 			if want := RoundTime(active * units.Millis(times)); want > s.Log.SegmentMs {
-				attempt = append(attempt, set("segment.ms", want.Text()))
+				attempt = append(attempt, conf.SegmentMs.To(want))
 			}
 		}
 		if index := s.indexSizeFor(size); s.IndexRolls() > 0 && index > s.Log.SegmentIndexBytes {
-			attempt = append(attempt, set("segment.index.bytes", index.Text()))
+			attempt = append(attempt, conf.SegmentIndexBytes.To(index))
 		}
 		if len(o.attempts) == 0 || !slices.Equal(attempt, o.attempts[0]) {
 			o.attempts = append(o.attempts, attempt)
@@ -77,9 +76,9 @@ func (s *Search) defaultRoll() conf.Edits {
 	const segmentBytes, segmentMs = units.GiB, 7 * units.Day
 	switch key := s.MainRollKey(); {
 	case key == "segment.bytes" && s.Log.SegmentBytes < segmentBytes:
-		return conf.Edits{set(key, segmentBytes.Text())}
+		return conf.Edits{conf.SegmentBytes.To(segmentBytes)}
 	case key == "segment.ms" && s.Log.SegmentMs < segmentMs:
-		return conf.Edits{set(key, segmentMs.Text())}
+		return conf.Edits{conf.SegmentMs.To(segmentMs)}
 	}
 	return nil
 }
@@ -87,9 +86,9 @@ func (s *Search) defaultRoll() conf.Edits {
 // PreallocateLess shrinks the files that Kafka creates at their full length, the largest first.
 func PreallocateLess(s *Search) []Option {
 	size, _ := s.LargestSegment()
-	settings := conf.Edits{{}, set("preallocate", "false")}
+	settings := conf.Edits{{}, conf.Preallocate.To(false)}
 	if index := max(s.indexSizeFor(min(size, s.Peak.Log.Bytes)), units.MiB/4); index < s.Log.SegmentIndexBytes {
-		settings[0] = set("segment.index.bytes", index.Text())
+		settings[0] = conf.SegmentIndexBytes.To(index)
 	}
 	if !s.Log.Preallocate {
 		settings = settings[:1]

@@ -14,8 +14,6 @@ import (
 
 // This file builds attempts, and rounds their values.
 
-func set(key, value string) conf.Edit { return conf.Edit{Key: key, Value: value} }
-
 // either returns an option that tries each fix on its own.
 func either(fixes ...conf.Edit) (o Option) {
 	for _, fix := range fixes {
@@ -77,17 +75,17 @@ func shorterTime(key string, current, want units.Millis) conf.Edit {
 		shortest = 5 * units.Second
 	}
 	if to := max(RoundTime(want), shortest); to < current && want >= shortest/3 {
-		return set(key, to.Text())
+		return conf.Edit{Key: key, Value: to.Text()}
 	}
 	return conf.Edit{}
 }
 
 // powerOfTwo returns the largest power of two that is at most want, raised to the least value that a fix may set.
-func (s *Search) powerOfTwo(key string, want units.Bytes) units.Bytes {
-	row, _, _ := core.SettingOf(key)
+func (s *Search) powerOfTwo(key conf.Key[units.Bytes], want units.Bytes) units.Bytes {
+	row, _, _ := core.SettingOf(key.String())
 	row = row.In(s.Simulated.Scenario.Version())
 	n := units.Bytes(1) << (bits.Len64(uint64(max(min(want, units.Bytes(row.Max)), 1))) - 1)
-	if key == "segment.bytes" {
+	if key == conf.SegmentBytes {
 		n = max(n, LeastSegment(s.Log))
 	}
 	return max(n, units.Bytes(row.Min))
@@ -124,8 +122,8 @@ func (s *Search) smallerSegments(want units.Bytes) conf.Edit {
 	if size, _ := s.LargestSegment(); size <= want {
 		return conf.Edit{}
 	}
-	if size := s.powerOfTwo("segment.bytes", want); size <= want && size >= s.Simulated.Scenario.LargestAppend() {
-		return set("segment.bytes", size.Text())
+	if size := s.powerOfTwo(conf.SegmentBytes, want); size <= want && size >= s.Simulated.Scenario.LargestAppend() {
+		return conf.SegmentBytes.To(size)
 	}
 	return shorterTime("segment.ms", s.Log.SegmentMs, outcome.TimeFor(want, s.Simulated.Scenario.MeanBytes(units.Day), units.Day))
 }

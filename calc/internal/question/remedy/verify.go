@@ -52,7 +52,7 @@ func (s *Search) Fixes(target Problem, candidates Candidates) (all []Fix, exhaus
 			fix.Change.Loss = max(fix.Change.Loss, o.loss)
 			fix = v.withLongestTime(fix, o)
 			all = append(all, *fix)
-			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p conf.Edit) bool { return p.SetsUnnamed(conf.Disk) })
+			needsLargerDisk := slices.ContainsFunc(fix.Settings, func(p conf.Edit) bool { return p.Sets(conf.Disk) })
 			configured = configured || fix.ChangesKafka() && !needsLargerDisk
 		}
 	}
@@ -125,10 +125,10 @@ func (v *verifier) attempt(settings conf.Edits, o Option) *Fix {
 func (s *Search) apply(settings conf.Edits) (change conf.Edits, changed core.Scenario) {
 	in := s.Simulated.Scenario.Input()
 	for _, p := range settings {
-		if given, _ := in.Given(p.Target()); p.Value == "" || p.Value == given || !p.SetsUnnamed(conf.Horizon) && p.Value == in.Get(p.Target()) {
+		if given, _ := in.Given(p.Key); p.Value == "" || p.Value == given || !p.Sets(conf.Horizon) && p.Value == in.Get(p.Key) {
 			continue
 		}
-		if s.KeepsRetention && keyset.RetentionAndPolicy.Has(p.Target()) || in.Set(p.Target(), p.Value) != nil {
+		if s.KeepsRetention && keyset.RetentionAndPolicy.Has(p.Key) || in.Set(p.Key, p.Value) != nil {
 			return nil, changed
 		}
 		change = append(change, p)
@@ -210,7 +210,7 @@ func (v *verifier) isWorse(fix *Fix) bool {
 func (s *Search) sinceToday(asked effect.Effect, change conf.Edits) effect.Effect {
 	today := effect.ConfigOf(s.Today)
 	planned := effect.ConfigOf(s.Simulated.Scenario.Input())
-	isWhatIf := func(p conf.Edit) bool { return today[p.Target()] != planned[p.Target()] }
+	isWhatIf := func(p conf.Edit) bool { return today[p.Key] != planned[p.Key] }
 	if !slices.ContainsFunc(change, isWhatIf) {
 		return asked
 	}

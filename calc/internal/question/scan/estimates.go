@@ -120,7 +120,7 @@ func (t *topic) exceedsSettings(r *resolver, settings conf.Edits, cache *infer.C
 	}
 	measure := infer.Topic{Name: t.Name, Input: r.whenMeasured(t, settings)}
 	for _, p := range settings {
-		if keyset.CompactedContent.Has(p.Target()) {
+		if keyset.CompactedContent.Has(p.Key) {
 			measure.Input.Apply(p)
 		}
 	}
@@ -138,7 +138,7 @@ func (t *topic) exceedsSettings(r *resolver, settings conf.Edits, cache *infer.C
 func (r *resolver) whenMeasured(t *topic, settings conf.Edits) (in core.Input) {
 	r.inv.Apply(&in, r.topics[t.Name])
 	for _, p := range settings {
-		if row, _, _ := core.SettingOf(p.Target()); !row.Own && !t.KnowsConfig(row.Key) {
+		if row, _, _ := core.SettingOf(p.Key); !row.Own && !t.KnowsConfig(row.Key) {
 			in.Apply(p)
 		}
 	}

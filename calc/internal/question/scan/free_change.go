@@ -49,11 +49,11 @@ func (c *change) setting() conf.Edit {
 
 // whatIf returns the setting of Partsize that has the effect of a config change.
 func (c *change) whatIf() conf.Edit {
-	key := c.topic.Name + ":" + c.key
+	value := units.Bytes(c.value).ShortText()
 	if strings.HasSuffix(c.key, ".ms") {
-		return conf.ReadEdit(key, units.Millis(c.value).Text())
+		value = units.Millis(c.value).Text()
 	}
-	return conf.ReadEdit(key, units.Bytes(c.value).ShortText())
+	return conf.Edit{Topic: c.topic.Name, Key: c.key, Value: value}
 }
 
 func (c *change) lostHistory() units.Millis { return max(c.history-c.safe, 0) }

@@ -191,7 +191,7 @@ func (a *adviser) fromOption(o *Option, kind string) *FirstStep {
 	}
 	step.typed = a.result.freeStep(a.d, step.free)
 	for _, s := range o.Settings {
-		step.Settings = append(step.Settings, s.Target()+"="+s.Value)
+		step.Settings = append(step.Settings, s.String())
 	}
 	return step
 }

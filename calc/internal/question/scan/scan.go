@@ -12,6 +12,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
+	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -81,7 +82,7 @@ func (m *model) result() *Result {
 		Format: Format, Horizon: m.horizon, Brokers: m.brokerCount(), Units: m.units, model: m,
 		LogDirs: m.logDirResults(), Topics: []Topic{}, Findings: m.withStartLoss(m.findings()), Free: []Option{},
 		NotChecked: m.notChecked(), Assumed: append(m.assumptions(), m.estimateAssumptions()...), Warnings: append([]string{}, m.warnings...),
-		WhatIf: m.whatIf(), Failure: m.failure(), Outputs: m.outputs(),
+		WhatIf: brief.Arguments(m.whatIf()), Failure: m.failure(), Outputs: m.outputs(),
 	}
 	if m.TakenAt > 0 {
 		r.TakenAt = new(m.TakenAt)

@@ -81,14 +81,14 @@ func (m *model) readSettings() (problems []error) {
 		refuse := func(problem, hint string) {
 			problems = append(problems, &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint})
 		}
-		isOfCluster := key == "horizon" || key == "disk" || key == "kafka.version"
+		isOfCluster := p.Sets(conf.Horizon, conf.Disk, conf.KafkaVersion)
 		alone, err := core.Alone(key, p.Value)
 		_, _, known := core.SettingOf(key)
 		switch {
 		case p.Target() == scenario.GrowthKey && scenario.GoalsOf(conf.Edits{p}).SteadyToday: // a growth of 0 would overrule the measurement
 			refuse("must be above 0 in a scan", "specify how fast each disk grows, such as 40GB/day, or remove it")
 		case scenario.IsGoal(p.Target()): // the scenario has parsed it
-		case OfLogDir(p.Target()): // see [model.changeLogDirs]
+		case OfLogDir(p): // see [model.changeLogDirs]
 		case p.Target() == cluster.TotalKey:
 			total, err := cluster.ParseTotal(p.Value)
 			if amount, per := total.Ratio(); err == nil {
@@ -111,15 +111,15 @@ func (m *model) readSettings() (problems []error) {
 			refuse("is in records", "specify bytes, such as 5MB/s")
 		case isNamed && isOfCluster:
 			refuse("applies to the whole cluster", "remove the topic name")
-		case isNamed && m.Topic(topic) == nil && key == "topic.produce":
+		case isNamed && m.Topic(topic) == nil && p.Sets(conf.TopicProduce):
 			refuse("unknown topic "+textfmt.Shown(topic), fmt.Sprintf("to add a topic, set its throughput and partitions in: %s", m.in.Comparison))
 		case isNamed && m.Topic(topic) == nil:
 			refuse("unknown topic "+textfmt.Shown(topic), "use the name of a topic in the snapshot")
 		case isNamed:
-			m.own[topic] = append(m.own[topic], conf.Edit{Key: key, Value: p.Value})
-		case key == "horizon":
+			m.own[topic] = append(m.own[topic], p.For(""))
+		case p.Sets(conf.Horizon):
 			m.horizon = alone.Value(conf.Horizon)
-		case key == "disk":
+		case p.Sets(conf.Disk):
 			m.disk = alone.Value(conf.Disk)
 			if m.disk == math.MaxInt64 { // unlimited
 				refuse("is not a size", "specify the disk size per broker, such as 2TiB")
@@ -184,15 +184,15 @@ func (t *topic) setRates(metrics *int64, settings conf.Edits) {
 	hasRecordSize := false
 	for _, s := range settings {
 		alone, _ := core.Alone(s.Key, s.Value) // readSettings has checked it
-		switch s.Target() {
+		switch s.Key {
 		case "topic.produce", "produce":
 			rate := alone.Value(conf.TopicProduce)
-			if s.SetsUnnamed(conf.Produce) {
+			if s.Sets(conf.Produce) {
 				rate = alone.Value(conf.Produce)
 			}
 			amount, per := rate.Ratio()
 			given = estimate.Rate{Mean: scaled(estimate.PerDay(amount), units.Day, per), Source: sourceSetting}
-			if s.SetsUnnamed(conf.Produce) { // it is per partition
+			if s.Sets(conf.Produce) { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
 		case "topic.keys":

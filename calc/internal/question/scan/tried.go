@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -182,8 +182,8 @@ func (r *Result) effect() *brief.Tried {
 // hidesEffect reports whether only retentions are tried, and the input does not show what they free. The levels are then today's.
 func (r *Result) hidesEffect() bool {
 	m := r.model
-	isOtherSetting := func(setting string) bool { return !strings.Contains(names.WithoutTopic(setting), "retention.") }
-	return r.HasForecast() && m.tried.total == 0 && !slices.ContainsFunc(r.WhatIf, isOtherSetting) &&
+	isOtherSetting := func(p conf.Edit) bool { return !strings.Contains(p.Key, "retention.") }
+	return r.HasForecast() && m.tried.total == 0 && !slices.ContainsFunc(m.whatIf(), isOtherSetting) &&
 		(m.tried.unknown || m.topicsWhere((*topic).replacesUnknownRetention) != "")
 }
 

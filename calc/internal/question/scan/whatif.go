@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -20,12 +19,12 @@ import (
 
 // This file has the what-ifs about log directories, and the commands that would carry out any what-if.
 
-// moveKey ends the key of the what-if PARTITION@BROKER:move=BROKER:PATH.
-const moveKey = ":move"
+// moveKey is the key of the what-if PARTITION@BROKER:move=BROKER:PATH.
+const moveKey = "move"
 
-// OfLogDir reports whether a key is a what-if about a log directory, which no other question accepts.
-func OfLogDir(key string) bool {
-	return strings.HasSuffix(key, moveKey) || scenario.IsDirSize(key)
+// OfLogDir reports whether a setting is a what-if about a log directory, which no other question accepts.
+func OfLogDir(p conf.Edit) bool {
+	return p.Topic != "" && p.Key == moveKey || scenario.IsDirSize(p.Target())
 }
 
 // dirNamed returns the online log directory that is named BROKER:PATH or as in a sentence, or nil.
@@ -39,17 +38,17 @@ func (m *model) dirNamed(name string) *logDir {
 func (d *logDir) flag() string { return place{d.Broker, d.LogDir}.flag() }
 
 func (mv move) setting() conf.Edit {
-	return conf.ReadEdit(fmt.Sprintf("%s@%d%s", mv.name(), mv.Broker, moveKey), mv.to.flag())
+	return conf.Edit{Topic: fmt.Sprintf("%s@%d", mv.name(), mv.Broker), Key: moveKey, Value: mv.to.flag()}
 }
 
 // changeLogDirs resizes volumes and moves replicas.
 func (m *model) changeLogDirs() (problems []error) {
 	for _, p := range m.in.Settings {
-		if !OfLogDir(p.Target()) {
+		if !OfLogDir(p) {
 			continue
 		}
 		apply := m.moveReplica
-		if !strings.HasSuffix(p.Target(), moveKey) {
+		if p.Key != moveKey {
 			apply = m.resize
 		}
 		if problem, hint := apply(p); problem != "" {
@@ -63,7 +62,7 @@ const unknownDir = "no such log directory is online"
 
 // resize applies a what-if such as 2:/data:disk=2TiB. The used space of the volume stays the same.
 func (m *model) resize(p conf.Edit) (problem, hint string) {
-	d := m.dirNamed(strings.TrimSuffix(p.Key, ":disk"))
+	d := m.dirNamed(p.Topic)
 	size, isSize := core.ParseAmount(conf.Disk, p.Value)
 	switch {
 	case d == nil:
@@ -95,7 +94,7 @@ func (m *model) moveReplica(p conf.Edit) (problem, hint string) {
 		return unknownDir, "name it as BROKER:PATH"
 	}
 	for _, from := range m.dirs {
-		i := slices.IndexFunc(from.replicas, func(r *replica) bool { return move{r, to}.setting().Target() == p.Key })
+		i := slices.IndexFunc(from.replicas, func(r *replica) bool { return move{r, to}.setting().Topic == p.Topic })
 		if i < 0 {
 			continue
 		}
@@ -175,20 +174,18 @@ func Changes(r *Result, mayDelete bool) (changes []Change) {
 		}
 		changes = append(changes, c)
 	}
-	for _, text := range r.WhatIf {
-		key, value, _ := strings.Cut(text, "=")
-		name, config, _ := names.CutTopic(key)
-		c := Change{Settings: conf.Edits{conf.ReadEdit(key, value)}}
-		row, _, known := core.SettingOf(config)
+	for _, p := range m.whatIf() {
+		c := Change{Settings: conf.Edits{p}}
+		row, _, known := core.SettingOf(p.Key)
 		// Only TOPIC:key with a topic config of Kafka has a command. Partsize's own keys and broker configs have none.
 		isTopicConfig := known && !row.Own && !row.Broker
-		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == name }); i >= 0 && isTopicConfig {
-			m.addCommands(&c, m.topics[i], conf.Edit{Key: config, Value: value})
+		if i := slices.IndexFunc(m.topics, func(t *topic) bool { return t.Name == p.Topic }); i >= 0 && isTopicConfig {
+			m.addCommands(&c, m.topics[i], p.For(""))
 		}
 		if c.Loss != "" && !mayDelete {
 			c.Commands, c.Undo = nil, nil
 		}
-		if !strings.HasSuffix(key, moveKey) { // the first change has all moves
+		if p.Key != moveKey { // the first change has all moves
 			changes = append(changes, c)
 		}
 	}

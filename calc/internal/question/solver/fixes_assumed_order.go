@@ -45,7 +45,7 @@ func (ad *adviser) acceptedOrder() (fix testedFix, found bool) {
 			break
 		}
 		changes := ad.changesOf(offered[i])
-		if offered[i].Key == "plan" { // another plan has other limits, and may need less of the rest
+		if offered[i].Main.Key == "plan" { // another plan has other limits, and may need less of the rest
 			settings, changes = nil, changes[:1]
 		}
 		for _, p := range changes {
@@ -94,7 +94,7 @@ func (ad *adviser) changesOnlyAssumed(f provider.Fix) bool {
 
 // changesOf returns the settings of a service's fix, without the storage if that is solved for.
 func (ad *adviser) changesOf(f provider.Fix) conf.Edits {
-	return slices.DeleteFunc(append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...), func(p conf.Edit) bool {
+	return slices.DeleteFunc(f.Edits(), func(p conf.Edit) bool {
 		return ad.problem.Target == Disk && (p.SetsUnnamed(conf.Disk) || p.Target() == "storage") && ad.problem.Service.Option(p.Target()) == ""
 	})
 }

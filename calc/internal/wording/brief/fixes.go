@@ -33,7 +33,7 @@ func Arguments(settings conf.Edits) []string {
 	}
 	arguments := make([]string, len(settings))
 	for i, p := range settings {
-		arguments[i] = p.Target() + "=" + p.Value
+		arguments[i] = p.String()
 	}
 	return arguments
 }

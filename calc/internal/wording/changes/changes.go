@@ -78,14 +78,14 @@ type KeepOwnValue struct {
 // Phrase returns words such as "orders keeps its own retention.ms".
 func (k KeepOwnValue) Phrase(w brief.Words) brief.Phrase {
 	if len(k.Topics) == 1 {
-		return w.Say("topic %s keeps its own %s", k.Topics, k.Setting.Target())
+		return w.Say("topic %s keeps its own %s", k.Topics, k.Setting.Key)
 	}
-	return w.Say("topics %s keep their own %s", k.Topics, k.Setting.Target())
+	return w.Say("topics %s keep their own %s", k.Topics, k.Setting.Key)
 }
 
 // HowToChange returns the sentence with the setting that would reach the first topic.
 func (k KeepOwnValue) HowToChange(w brief.Words) brief.Phrase {
-	return w.Say("to change a topic's own value, name the topic, as in %s", k.Topics[0]+":"+k.Setting.Target()+"="+k.Setting.Value)
+	return w.Say("to change a topic's own value, name the topic, as in %s", k.Setting.For(k.Topics[0]).String())
 }
 
 // DeletesRemote names the topics whose only loss is that of their remote segments. It is empty for a single, unnamed topic.

@@ -273,7 +273,7 @@ type Overrides struct {
 
 // Phrase returns words such as "5-day-old records are normal: the retention of 7 d overrides log.retention.hours=24".
 func (o Overrides) Phrase(w brief.Words) brief.Phrase {
-	return w.Say("%s: the retention of %s overrides %s", brief.NormalAge(o.Age), o.Retention, o.Overridden.Target()+"="+o.Overridden.Value)
+	return w.Say("%s: the retention of %s overrides %s", brief.NormalAge(o.Age), o.Retention, o.Overridden.String())
 }
 
 // Explain names the order of precedence.

@@ -140,7 +140,7 @@ func (h Hypothesis) item(w brief.Words, topic string) brief.Item {
 		command := "kafka-get-offsets.sh" + server + " --time earliest-local --topic " + topic //text:no
 		return item(command, w.Say("the old records are only in remote storage, whose deletions fall behind (RemoteDeleteLagBytes). Their offsets are then below the first local one"))
 	case Lowered:
-		command := "partsize compare … --with " + h.Setting.Key + "=" + h.Setting.Value //text:no
+		command := "partsize compare … --with " + h.Setting.String() //text:no
 		return item(command, w.Say("the segments were written before %s was lowered, and stay until retention deletes them. To see the result, move the setting after --with", h.Setting.Key))
 	case SizeLimit:
 		return item(reasons, w.Say("the size limit deletes them first. Raise retention.bytes to keep more"))

@@ -27,7 +27,7 @@ func (c *Service) leadWithNeed(own *brief.Entry) {
 			own.Causes = slices.Insert(own.Causes, 0, brief.Part(w.Say("%s, %s", brief.Assuming{Values: assumed}, own.Headline)))
 			own.Headline = brief.Finding{Fact: brief.OnService{Service: c.Request.Service.Name, Fact: brief.Needs{Settings: brief.Arguments(c.fix(f).Settings)}}}
 		}
-		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, conf.ReadEdit(f.Key, f.Value)) }); i > 0 {
+		if i := slices.IndexFunc(own.Fixes, func(fix brief.Fix) bool { return slices.Contains(fix.Settings, f.Main) }); i > 0 {
 			own.Fixes = slices.Concat(own.Fixes[i:i+1], own.Fixes[:i], own.Fixes[i+1:])
 		}
 		return
@@ -40,16 +40,16 @@ func (c *Service) assumptionsChangedBy(f provider.Fix) (values []string) {
 	if f.Loses || len(f.Unset) > 0 {
 		return nil
 	}
-	for _, p := range append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...) {
-		_, isOption := provider.OptionOf(p.Target())
-		isCount := settingOf(core.Assumption{Key: p.Target()}) == "partitions"
+	for _, p := range f.Edits() {
+		_, isOption := provider.OptionOf(p.Key)
+		isCount := p.Sets(conf.Partitions)
 		i := slices.IndexFunc(c.Assumed, func(a core.Assumption) bool { return a.Key == p.Target() })
 		switch {
-		case i >= 0 && (isCount || slices.Contains([]string{"plan", "units", "brokers", "broker.size", "throughput"}, p.Target())):
+		case i >= 0 && (isCount || slices.Contains([]string{"plan", "units", "brokers", "broker.size", "throughput"}, p.Key)):
 			values = append(values, p.Target()+"="+c.Assumed[i].Value)
-		case isOption && slices.ContainsFunc(c.Request.Given(), func(given conf.Edit) bool { return given.Key == p.Target() }):
+		case isOption && c.Request.Given().Has(p.Key):
 			return nil
-		case !isOption && p.Target() != "placement" && (f.Key != "brokers" || !isCount):
+		case !isOption && p.Key != "placement" && (!f.Main.SetsUnnamed(conf.Brokers) || !isCount):
 			return nil // more brokers come with a partition count only if none was specified
 		}
 	}

@@ -103,7 +103,7 @@ func (c *Service) Draft(d brief.Draft, disk brief.Finding) brief.Draft {
 
 // repeatsRejection reports whether v is Kafka's own rejection of what a rule of the service rejects: the same change fixes both.
 func repeatsRejection(v, decides provider.Verdict) bool {
-	isSame := func(a, b provider.Fix) bool { return a.Key == b.Key && a.Value == b.Value }
+	isSame := func(a, b provider.Fix) bool { return a.Main == b.Main }
 	bothReject := v.Effect == provider.Refused && decides.Effect == provider.Refused
 	return bothReject && v.Rule == "" && decides.Rule != "" && len(v.Fixes) > 0 && slices.EqualFunc(v.Fixes, decides.Fixes, isSame)
 }
@@ -345,7 +345,9 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 	shared := all
 	var ofNewTopic, partial []brief.Fix
 	for _, f := range c.Decides.Fixes {
-		hasKey := func(other brief.Fix) bool { return len(other.Settings) > 0 && other.Settings[0].Target() == f.Key }
+		hasKey := func(other brief.Fix) bool {
+			return len(other.Settings) > 0 && other.Settings[0].Target() == f.Main.Target()
+		}
 		if len(shared) > 0 && f.Loses || slices.ContainsFunc(shared, hasKey) { // it would aim at a lower threshold, and delete more
 			continue
 		}
@@ -367,7 +369,7 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 		}
 		if c.IsUnreached != nil && c.IsUnreached(f) {
 			fix.Change = effect.Effect{}
-			limit, _ := core.ParseAmount(conf.RetentionBytes, f.Value) // it has been compared with the partitions
+			limit, _ := core.ParseAmount(conf.RetentionBytes, f.Main.Value) // it has been compared with the partitions
 			threshold := brief.Threshold{Limit: limit}
 			note(threshold.Caution(threshold.Words()).String())
 		}
@@ -394,15 +396,15 @@ func (c *Service) fixes(d *brief.Draft) (all []brief.Fix) {
 // removesPartitions reports whether a fix lowers the partition count of a topic that may exist, which Kafka cannot do. The fixes for a
 // change respect today's count.
 func (c *Service) removesPartitions(f provider.Fix) bool {
-	count, err := strconv.ParseInt(f.Value, 10, 64)
+	count, err := strconv.ParseInt(f.Main.Value, 10, 64)
 	return err == nil && c.Request.Before == nil && slices.ContainsFunc(c.Request.Topics, func(t provider.Topic) bool {
-		return (f.Key == "partitions" || f.Key == t.Name+":partitions") && count < t.Partitions
+		return f.Main.Sets(conf.Partitions) && f.Main.Reaches(t.Name) && count < t.Partitions
 	})
 }
 
 // peakInQuestion is [Service.PeakWith] for a fix that changes the size of the brokers' disks.
 func (c *Service) peakInQuestion(f provider.Fix, settings conf.Edits) (effect string, isFull bool) {
-	if c.PeakWith == nil || f.Key != "disk" || c.Usage == nil || c.Usage.Scope != provider.BrokerStorage {
+	if c.PeakWith == nil || !f.Main.SetsUnnamed(conf.Disk) || c.Usage == nil || c.Usage.Scope != provider.BrokerStorage {
 		return "", false
 	}
 	return c.PeakWith(settings)
@@ -419,13 +421,8 @@ func (c *Service) breachesOther(changed provider.Request, disksAreJudged bool) b
 
 // fix describes a fix that has been verified.
 func (c *Service) fix(f provider.Fix) brief.Fix {
-	fix, changed := brief.Fix{Settings: conf.Edits{}, Change: effectOf(f)}, c.Request
-	for _, p := range append(conf.Edits{conf.ReadEdit(f.Key, f.Value)}, f.Also...) {
-		if p.Target() != "" {
-			fix.Settings = append(fix.Settings, p)
-		}
-	}
-	if f.Key == "remote.storage.enable" && f.Value == "false" && fix.Change.Loss != effect.Retained { // the rejected input is not today's config
+	fix, changed := brief.Fix{Settings: append(conf.Edits{}, f.Edits()...), Change: effectOf(f)}, c.Request
+	if f.Main.SetsUnnamed(conf.RemoteStorageEnable) && f.Main.Value == "false" && fix.Change.Loss != effect.Retained { // the rejected input is not today's config
 		fix.Effect = "deletes the remote records if the topic is tiered today"
 	}
 	if c.keepsTodaysRetention(f) {
@@ -434,14 +431,14 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 	if len(f.Unset) > 0 {
 		fix.Unset = f.Unset
 		fix.Effect = fmt.Sprintf("remove %s", textfmt.And(f.Unset))
-	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || c.aboutInstance(c.Decides) || f.Key == "disk" || f.Key == "storage" && c.Request.SharedStorage > 0) && changed.Apply(f) == nil {
+	} else if c.Usage != nil && (c.aboutDisk(c.Decides) || c.aboutInstance(c.Decides) || f.Main.SetsUnnamed(conf.Disk) || f.Main.Key == "storage" && c.Request.SharedStorage > 0) && changed.Apply(f) == nil {
 		if u, ok := changed.DiskUsage(); ok && u.Size > 0 {
 			fix.Effect = fmt.Sprintf("peaks at %s", format.Share(u.Used, u.Size))
 			switch w := (brief.Words{Units: c.Units()}); {
-			case f.Key == "brokers" && u.Brokers > 0:
+			case f.Main.SetsUnnamed(conf.Brokers) && u.Brokers > 0:
 				fix.Effect = brief.OnMoreBrokers{Effect: fix.Effect}.Phrase(w).String()
 				fix.OfExisting = brief.ExistingTopicsStay
-			case f.Key == "placement":
+			case f.Main.Key == "placement":
 				fix.Effect += " " + brief.AfterBalancing{}.Phrase(w).String()
 			case c.aboutInstance(c.Decides) && u.Used >= recommended(&changed).Of(u.Size):
 				fix.Effect = fmt.Sprintf("no early deletion, but above the recommended %s usage", recommended(&changed))
@@ -458,11 +455,11 @@ func recommended(r *provider.Request) brief.Limit { return brief.Limit(100 * r.L
 // keepsTodaysRetention reports whether a fix only lowers the new retention time of the only topic, and not below that before the change.
 func (c *Service) keepsTodaysRetention(f provider.Fix) bool {
 	before := c.Request.Before
-	if before == nil || len(before.Topics) != 1 || f.Key != "retention.ms" || len(f.Also)+len(f.Unset) > 0 {
+	if before == nil || len(before.Topics) != 1 || !f.Main.SetsUnnamed(conf.RetentionMs) || len(f.Also)+len(f.Unset) > 0 {
 		return false
 	}
 	config := before.Topics[0].Config
 	today, ok := config.Lookup(conf.RetentionMs)
-	proposed, _ := core.ParseAmount(conf.RetentionMs, f.Value) // the fix has been verified
+	proposed, _ := core.ParseAmount(conf.RetentionMs, f.Main.Value) // the fix has been verified
 	return config.Has(conf.RetentionMs) && ok && 0 <= today && today <= proposed
 }

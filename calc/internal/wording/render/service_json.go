@@ -165,7 +165,7 @@ func (c *Service) subject() subjectJSON {
 func verdictOf(v provider.Verdict) verdictJSON {
 	j := verdictJSON{Service: v.Service, Plan: v.Plan, Rule: v.Rule, Topic: v.Topic, Effect: v.Effect, Breach: v.Breach(), Error: v.Error, Sentence: v.Sentence, Missing: v.Missing}
 	for _, f := range v.Fixes {
-		fix := fixJSON{Text: f.Text, Key: f.Key, Value: f.Value, Unset: f.Unset, Loses: f.Loses}
+		fix := fixJSON{Text: f.Text, Key: f.Main.Target(), Value: f.Main.Value, Unset: f.Unset, Loses: f.Loses}
 		for _, p := range f.Also {
 			fix.Also = append(fix.Also, changeJSON{p.Target(), p.Value})
 		}

@@ -128,12 +128,12 @@ func (o *Order) complete(p *problem.Problem) (changed bool) {
 	for _, v := range o.Verdicts {
 		if sizes := p.Service.Limits.Sizes; v.Effect == provider.Blocked && len(v.Fixes) == 0 && p.OrdersReservation() && sizes != nil {
 			// No size holds the data with headroom, so the verdict is that on the largest.
-			v.Fixes = []provider.Fix{{Key: "storage", Value: slices.Max(sizes).Text()}}
+			v.Fixes = []provider.Fix{{Main: conf.Edit{Key: "storage", Value: slices.Max(sizes).Text()}}}
 		}
 		for _, f := range v.Fixes {
-			openSize := f.Key == "broker.size" && p.Service.Option(f.Key) == ""
-			solvedDisk := f.Key == "disk" && o.StorageKey == f.Key && p.Target == problem.Disk
-			solvedStorage := f.Key == "storage" && o.StorageKey == f.Key
+			openSize := f.Main.Key == "broker.size" && p.Service.Option(f.Main.Key) == ""
+			solvedDisk := f.Main.SetsUnnamed(conf.Disk) && o.StorageKey == f.Main.Key && p.Target == problem.Disk
+			solvedStorage := f.Main.Key == "storage" && o.StorageKey == f.Main.Key
 			if !openSize && !solvedDisk && !solvedStorage {
 				continue
 			}
@@ -147,7 +147,7 @@ func (o *Order) complete(p *problem.Problem) (changed bool) {
 				o.RaisedFor = append(o.RaisedFor, v)
 			}
 			if !openSize {
-				*o.Storage, _ = units.ParseBytes(f.Value) // Apply has parsed it
+				*o.Storage, _ = units.ParseBytes(f.Main.Value) // Apply has parsed it
 			}
 		}
 	}
