@@ -15,16 +15,8 @@ type CompressedTopic struct {
 	Written string // the throughput
 	// SizesRecords reports that the ratio also decides the size of the records that compaction keeps, so it must stay.
 	SizesRecords bool
-
-	compressed conf.Edits
-}
-
-// OnDisk returns the settings for the topic's throughput and its daily peak after compression. prefix precedes each key.
-func (t CompressedTopic) OnDisk(prefix string) (settings conf.Edits) {
-	for _, p := range t.compressed {
-		settings = append(settings, conf.ReadEdit(prefix+p.Key, p.Value))
-	}
-	return settings
+	// OnDisk sets the throughput and its daily peak to those after compression. It names no topic.
+	OnDisk conf.Edits
 }
 
 // Compressed returns the topics whose throughput may have been meant before compression.
@@ -49,9 +41,9 @@ func Compressed(all *cluster.Description) (topics []CompressedTopic) {
 			return UnitsOfText(size).SettingUp(onDisk) + "/" + period
 		}
 		topic := CompressedTopic{Name: t.Name, Written: t.Produce.ShortText(), SizesRecords: cluster.LogOf(all, t).Compact}
-		topic.compressed = conf.Edits{conf.TopicProduce.ToText(compress(t.Produce))}
+		topic.OnDisk = conf.Edits{conf.TopicProduce.ToText(compress(t.Produce))}
 		if peak, _ := DailyPeakOf(in); !peak.Zero() && !peak.Records() {
-			topic.compressed = append(topic.compressed, conf.TopicPeak.ToText(compress(peak)))
+			topic.OnDisk = append(topic.OnDisk, conf.TopicPeak.ToText(compress(peak)))
 		}
 		topics = append(topics, topic)
 	}

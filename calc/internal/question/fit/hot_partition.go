@@ -12,7 +12,7 @@ import (
 
 // AssumesEvenSpread reports whether a topic's throughput is spread evenly although the user's settings have no skew for it.
 func AssumesEvenSpread(t *cluster.Topic, settings conf.Edits) bool {
-	isTyped := func(p conf.Edit) bool { return p.SetsUnnamed(conf.Skew) || p.Target() == t.Name+":skew" }
+	isTyped := func(p conf.Edit) bool { return p.Sets(conf.Skew) && (p.Topic == "" || p.Topic == t.Name) }
 	return t.HasThroughput() && t.Skew.Kind == cluster.Even && !slices.ContainsFunc(settings, isTyped)
 }
 

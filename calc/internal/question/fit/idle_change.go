@@ -59,10 +59,10 @@ func AddOverriddenChange(d *brief.Draft, changed *scenario.Scenario) {
 		d.Gaps = append(d.Gaps, gap.Gap{
 			Missing: fmt.Sprintf("the effect of %s", o.Changed), Next: gap.Do(fmt.Sprintf("remove %s from the change", o.Changed)), Aside: true, HasFix: true,
 		})
-		if o.Instead.Target() == "" {
+		if o.Instead.Key == "" {
 			continue
 		}
-		step := brief.Step{Type: o.Instead.Target() + "=" + o.Instead.Value, For: "make this change with the topic config"}
+		step := brief.Step{Type: o.Instead.String(), For: "make this change with the topic config"}
 		if o.Deletes {
 			step.For = "make this change with the topic config; deletes records"
 		}

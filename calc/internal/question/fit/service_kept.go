@@ -41,7 +41,7 @@ func CutsRetention(r *provider.Request) bool {
 // there is no such topic. shorter reports that the topic has kept its records for longer without the fix.
 func KeptAfter(r provider.Request, f provider.Fix) (kept brief.Part, shorter bool) {
 	decidesTime := func(p conf.Edit) bool {
-		return strings.HasSuffix(p.Target(), "partitions") || strings.HasSuffix(p.Target(), "retention.bytes")
+		return strings.HasSuffix(p.Key, "partitions") || strings.HasSuffix(p.Key, "retention.bytes")
 	}
 	changed := r
 	if !slices.ContainsFunc(f.Edits(), decidesTime) || changed.Apply(f) != nil {

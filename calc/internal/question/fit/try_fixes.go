@@ -11,17 +11,16 @@ import (
 // ToTry returns the steps for trying some settings on the topics whose throughput is inferred from their size.
 func ToTry(d *cluster.Description, settings conf.Edits, units format.Units) (steps []brief.Step) {
 	for _, p := range settings {
-		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
-		if row, _, known := core.SettingOf(key); !known || row.Own {
+		if row, _, known := core.SettingOf(p.Key); !known || row.Own {
 			continue // hardware does not explain a size
 		}
 		for i := range d.Topics {
-			t, prefix := &d.Topics[i], ""
-			if isNamed || len(d.Topics) > 1 {
-				prefix = t.Name + ":"
+			t, name := &d.Topics[i], ""
+			if p.Topic != "" || len(d.Topics) > 1 {
+				name = t.Name
 			}
-			if !isNamed || name == t.Name {
-				steps = append(steps, keepThroughput(prefix, cluster.SizeOf(t), units)...)
+			if p.Topic == "" || p.Topic == t.Name {
+				steps = append(steps, keepThroughput(name, cluster.SizeOf(t), units)...)
 			}
 		}
 	}

@@ -77,14 +77,13 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 // slowsUploads reports whether a change of a topic's segments leaves a broker behind with its uploads. Kafka lets one segment through
 // whatever the quota, so smaller segments can do that.
 func (d Disks) slowsUploads(name string, in core.Input, change conf.Edits) bool {
-	rolls := func(p conf.Edit) bool { return p.SetsUnnamed(conf.SegmentBytes) || p.SetsUnnamed(conf.SegmentMs) }
+	rolls := func(p conf.Edit) bool { return p.SetsUnnamed(conf.SegmentBytes, conf.SegmentMs) }
 	if !in.IsSet(upload.QuotaKey) || !slices.ContainsFunc(change, rolls) {
 		return false
 	}
-	prefix := ""
 	if len(d.Scenario.Input.Topics)+len(d.Scenario.Input.Files) > 0 {
-		prefix = name + ":"
+		change = ofTopic(name, change)
 	}
-	changed, err := d.Scenario.With(nil, ofTopic(prefix, change)).Cluster()
+	changed, err := d.Scenario.With(nil, change).Cluster()
 	return err == nil && cluster.UploadBacklog(changed.Description, d.Cluster, d.Goals.OfDisks().Survive) != nil
 }

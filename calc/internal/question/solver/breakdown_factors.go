@@ -7,10 +7,10 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
-	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -68,10 +68,12 @@ func (s *sheet) rateFactors(p *format.Product, topic string, l *replicaLoad, rat
 // rateUnits returns the units in which a topic's throughput was typed, and otherwise those of the answer.
 func (s *sheet) rateUnits(topic string) format.Units {
 	// The topic's own setting comes first. A value without a prefix, such as 500/s, does not tell decimal units from binary ones.
-	for _, key := range []string{topic + ":topic.produce", topic + ":produce", "topic.produce", "produce"} {
-		text, typed := problem.TypedValue(s.problem.Typed, key)
-		if size, _, _ := strings.Cut(text, "/"); typed && strings.ContainsAny(strings.ToUpper(size), "KMGTP") {
-			return fit.UnitsOfText(text)
+	for _, name := range []string{topic, ""} {
+		for _, key := range []string{"topic.produce", "produce"} {
+			text := s.problem.Typed.Get(names.WithTopic(name, key))
+			if size, _, _ := strings.Cut(text, "/"); strings.ContainsAny(strings.ToUpper(size), "KMGTP") {
+				return fit.UnitsOfText(text)
+			}
 		}
 	}
 	return s.problem.Units

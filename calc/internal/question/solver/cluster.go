@@ -63,8 +63,7 @@ func SumOfCluster(c *scenario.Cluster, result *cluster.Result, judged *fit.Clust
 // SegmentsOfCluster returns the setting for all topics of a simulated cluster that a solution would propose to roll segments sooner.
 // matter is false unless it could free much of the space.
 func SegmentsOfCluster(result *cluster.Result) (setting conf.Edit, matter bool) {
-	setting.Key, setting.Value, matter = soonerRoll(search.WorkloadOf(result), false)
-	return setting, matter
+	return soonerRoll(search.WorkloadOf(result), false)
 }
 
 // describeCluster returns a simulated cluster as a solution that has only the case of normal operation.

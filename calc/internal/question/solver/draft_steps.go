@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
@@ -110,16 +111,16 @@ func (dr *drafter) topicToConfigure() *TopicResult {
 func (dr *drafter) stepToConfigure(topic *TopicResult) brief.Step {
 	p, a := dr.problem, dr.attempt
 	config, replacesTotal := dr.withoutDefaultTotal(topic.Config)
-	prefix := ""
+	name := ""
 	if len(p.Topics.Topics) > 1 {
-		prefix = core.Printable(topic.Name) + ":"
+		name = core.Printable(topic.Name)
 	}
 	cut := dr.losses.cutBy(a).Worded()
 	purpose := brief.SetOnTopic{Deletes: dr.losses.solvedLosses(a, cut) != nil, MayDelete: replacesTotal || dr.losses.mayLose(a)}
 	if limit := cut.Limit(); limit.HasThreshold && p.Target == SizeLimit {
 		purpose.Threshold = &limit.Threshold
 	}
-	step := brief.Step{Type: dr.solution.settingsOf(config, prefix), For: purpose.Phrase(brief.Words{Units: p.Units}).String(), SetsValue: true}
+	step := brief.Step{Type: dr.solution.settingsOf(config, name), For: purpose.Phrase(brief.Words{Units: p.Units}).String(), SetsValue: true}
 	if dr.leading() != a { // the configs are for the second figure of the headline
 		step.For = fmt.Sprintf("without balancing, %s", step.For)
 	}
@@ -147,11 +148,11 @@ func (dr *drafter) withoutDefaultTotal(solved map[string]int64) (config map[stri
 }
 
 // settingsOf returns the solved configs of a topic. The size limit beside a solved time is optional, and the details explain it.
-func (r *Solution) settingsOf(config map[string]int64, prefix string) string {
+func (r *Solution) settingsOf(config map[string]int64, name string) string {
 	var settings []string
 	for _, key := range slices.Backward(slices.Sorted(maps.Keys(config))) {
 		if !IsOptional(r.Result, key) {
-			settings = append(settings, fmt.Sprintf("%s%s=%d", prefix, key, config[key]))
+			settings = append(settings, conf.Edit{Topic: name, Key: key, Value: strconv.FormatInt(config[key], 10)}.String())
 		}
 	}
 	return strings.Join(settings, " ")

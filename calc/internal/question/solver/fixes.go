@@ -121,7 +121,7 @@ func (w words) answerAfter(before, found *search.Attempt, settings conf.Edits) s
 	if changesSegments(settings) && w.exceedsMaps(found) {
 		answer = fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
 	}
-	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
+	if settings.Has("brokers") {
 		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: w.problem.Units}).String()
 	}
 	return fit.WithRemoteSegments(answer, before.Topics, settings)
@@ -183,11 +183,11 @@ func (f testedFix) brief() brief.Fix {
 // briefFix returns some settings and their effect for a first screen, on which an example stands for a long list of topics.
 func briefFix(settings conf.Edits, result string, change effect.Effect) brief.Fix {
 	fix := brief.Fix{Settings: slices.Clone(settings), Effect: result, Change: change}
-	if _, addsBrokers := problem.TypedValue(settings, "brokers"); addsBrokers {
+	if settings.Has("brokers") {
 		fix.OfExisting = brief.ExistingTopicsStay
 	}
 	if last := settings[len(settings)-1]; len(settings) > mostListedSettings && settings[0].Topic != "" {
-		fix.Short = "TOPIC:" + last.Key + "=" + last.Value
+		fix.Short = last.For("TOPIC").String()
 		differs := func(p conf.Edit) bool {
 			return p.Value != last.Value || p.Key != last.Key
 		}

@@ -54,7 +54,7 @@ func (ad *adviser) addAlternatives() {
 	findings := slices.Clip(r.findings.shown) // without the sentence about the other placement, which may be withdrawn below
 	if r.both.balancingHelps() {
 		value, text := ad.otherPlacement(r.both)
-		add(p.ForAll("placement", value), text)
+		add(p.ForAll(conf.Edit{Key: "placement", Value: value}), text)
 		r.MorePartitions = ad.morePartitions(r.both)
 		// The sentence is withdrawn from the first screen if that screen has the other answer already: in the fix that offers to balance
 		// (!Balanced), in a headline with both figures (showsBoth), or in the line about Kafka's placement (isOnlyBalanced). r.Sentence
@@ -63,7 +63,7 @@ func (ad *adviser) addAlternatives() {
 			r.findings.shown = findings
 		}
 		if !a.Fits { // balanced replicas fit, so only Kafka's placement is too uneven
-			balanced := p.ForAll("placement", "balanced")
+			balanced := p.ForAll(brief.Balancing)
 			r.preferFix(ad.fix(balanced, fmt.Sprintf("after balancing, %s", ad.words.answerAfter(a, r.both.balanced, balanced))))
 			r.headline.misfit = brief.AsKafkaPlaces{Fact: r.headline.misfit}
 		}
@@ -85,7 +85,7 @@ func (ad *adviser) addAlternatives() {
 	// A local retention, for a tiered topic that has none.
 	if t := lacksLocalRetention(a); t != nil {
 		text := fmt.Sprintf("Tiering frees no disk space for %s, because local.retention.ms defaults to retention.ms.", cluster.TopicList([]string{t.Name}))
-		local := conf.Edits{conf.ReadEdit(p.KeyOf(t, "local.retention.ms"), fit.UsualLocalRetention.Text())}
+		local := conf.Edits{p.ForTopic(t, conf.LocalRetentionMs.To(fit.UsualLocalRetention))}
 		// The setting is offered only if it helps, and if no replica is moving between log directories. Kafka does not apply
 		// retention to such a replica.
 		if other, found := ad.improvement(local); found && !p.IsPaused() {
@@ -101,8 +101,8 @@ func (ad *adviser) addAlternatives() {
 	// Smaller segments: for a size limit that is below segment.bytes, or else if they decide the answer.
 	if topics := belowSegment(a); topics != nil {
 		ad.addSegmentFix(topics)
-	} else if key, value, matter := ad.smallerSegments(); matter && a.Lag == nil {
-		settings := p.ForAll(key, value)
+	} else if smaller, matter := ad.smallerSegments(); matter && a.Lag == nil {
+		settings := p.ForAll(smaller)
 		other, found := ad.improvement(settings)
 		if !found {
 			return
@@ -113,7 +113,7 @@ func (ad *adviser) addAlternatives() {
 		// then withdrawn. Only a solved retention can be judged like this, so for other targets the setting is an alternative.
 		useless := !a.Fits || (a.Retention < units.Hour && a.Retention < other.Retention/10)
 		if p.Target == Retention && useless {
-			ad.requireSegments(other, key, value, answer)
+			ad.requireSegments(other, smaller, answer)
 		} else {
 			add(settings, text)
 		}
@@ -135,7 +135,7 @@ func (ad *adviser) diskIfCreatedApart() (disk units.Bytes, smaller bool) {
 }
 
 // requireSegments rejects a retention that is useless only because the segments are too large.
-func (ad *adviser) requireSegments(smaller *search.Attempt, key, value, answer string) {
+func (ad *adviser) requireSegments(smaller *search.Attempt, setting conf.Edit, answer string) {
 	r := ad.solution
 	r.Fits = false
 	r.RetentionMs = nil
@@ -144,12 +144,12 @@ func (ad *adviser) requireSegments(smaller *search.Attempt, key, value, answer s
 	for i := range r.Topics {
 		r.Topics[i].Config = nil
 	}
-	r.headline.misfit = brief.OnlyWith{Answer: ad.words.answer(smaller), Key: key, Value: value}
+	r.headline.misfit = brief.OnlyWith{Answer: ad.words.answer(smaller), Key: setting.Key, Value: setting.Value}
 	r.Headline = format.SpellOut(r.headline.misfit.Phrase(brief.Words{Units: ad.problem.Units}).Capital())
-	r.Problems = []Problem{{Key: key, Text: "with the current segment settings, the active segments leave no room for a useful retention; " +
+	r.Problems = []Problem{{Key: setting.Key, Text: "with the current segment settings, the active segments leave no room for a useful retention; " +
 		"Kafka deletes only whole, rolled segments"}}
 	r.Sentence = format.Sentence(r.Problems[0].Text)
-	fix := ad.fix(ad.problem.ForAll(key, value), answer)
+	fix := ad.fix(ad.problem.ForAll(setting), answer)
 	r.preferFix(fix)
 	r.Alternatives = []Fix{}
 	r.addAlternative(fix.settings, fix.text())
@@ -198,19 +198,19 @@ func lacksLocalRetention(a *search.Attempt) (largest *cluster.Topic) {
 
 // smallerSegments returns a setting that rolls segments sooner. matter reports whether the setting is worth another search: if a solved
 // size limit is below four segments, or, for the other targets, if smaller segments could free more than a fifth of the data.
-func (ad *adviser) smallerSegments() (key, value string, matter bool) {
+func (ad *adviser) smallerSegments() (setting conf.Edit, matter bool) {
 	p, a := ad.problem, ad.attempt
 	if p.Target == SizeLimit { // any partition may reach the limit, so only the size of a segment counts
 		// A replica can exceed its limit by one segment, which below four segments is over a fifth of its size. If nothing fits,
 		// a.SizeLimit is no answer but the smallest limit that was tried, and [adviser.testedFixes] has tried smaller segments already.
 		hasLimit := a.Fits && a.SizeLimit != search.NoSizeLimit
-		return "segment.bytes", "128MiB", hasLimit && a.SizeLimit < 4*cluster.LogOf(a.Topics, &a.Topics.Topics[p.Varied[0]]).SegmentBytes
+		return conf.SegmentBytes.ToText("128MiB"), hasLimit && a.SizeLimit < 4*cluster.LogOf(a.Topics, &a.Topics.Topics[p.Varied[0]]).SegmentBytes
 	}
 	return soonerRoll(a.Workload, p.Target == Retention)
 }
 
 // soonerRoll is [adviser.smallerSegments] for topics that their retention time limits. solvesTime reports that this time is the answer.
-func soonerRoll(w *search.Workload, solvesTime bool) (key, value string, matter bool) {
+func soonerRoll(w *search.Workload, solvesTime bool) (setting conf.Edit, matter bool) {
 	var retained, all units.Bytes          // the bytes that smaller segments would not free, and all bytes
 	slowest := units.Millis(0)             // the longest time that a segment of any partition stays active
 	var most units.Bytes                   // the bytes of the largest partitions that roll
@@ -240,7 +240,7 @@ func soonerRoll(w *search.Workload, solvesTime bool) (key, value string, matter 
 	}
 	matter = all-retained > all/5
 	if slowest > 2*roll { // segment.ms is proposed only if it more than halves the time that the slowest segment stays active
-		return "segment.ms", roll.Text(), matter
+		return conf.SegmentMs.ToText(roll.Text()), matter
 	}
-	return "segment.bytes", "128MiB", matter
+	return conf.SegmentBytes.ToText("128MiB"), matter
 }

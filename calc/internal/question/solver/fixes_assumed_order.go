@@ -49,7 +49,7 @@ func (ad *adviser) acceptedOrder() (fix testedFix, found bool) {
 			settings, changes = nil, changes[:1]
 		}
 		for _, p := range changes {
-			settings = append(slices.DeleteFunc(settings, func(old conf.Edit) bool { return old.Target() == p.Target() }), p)
+			settings = append(slices.DeleteFunc(settings, func(old conf.Edit) bool { return old.Topic == p.Topic && old.Key == p.Key }), p)
 		}
 		next := ad.solveWith(settings, search.Limits{})
 		if next == nil || !next.Fits {
@@ -95,6 +95,6 @@ func (ad *adviser) changesOnlyAssumed(f provider.Fix) bool {
 // changesOf returns the settings of a service's fix, without the storage if that is solved for.
 func (ad *adviser) changesOf(f provider.Fix) conf.Edits {
 	return slices.DeleteFunc(f.Edits(), func(p conf.Edit) bool {
-		return ad.problem.Target == Disk && (p.SetsUnnamed(conf.Disk) || p.Target() == "storage") && ad.problem.Service.Option(p.Target()) == ""
+		return ad.problem.Target == Disk && p.Topic == "" && (p.Sets(conf.Disk) || p.Key == "storage") && ad.problem.Service.Option(p.Key) == ""
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -36,9 +37,9 @@ func (ad *adviser) testedFixes() (fixes []testedFix) {
 }
 
 // firstThatWorks returns the fix with the first of some values of a key that works.
-func (ad *adviser) firstThatWorks(key string, values iter.Seq[string]) (fix testedFix, ok bool) {
+func (ad *adviser) firstThatWorks(key conf.ID, values iter.Seq[string]) (fix testedFix, ok bool) {
 	for value := range values {
-		if fix, ok = ad.test(ad.problem.ForAll(key, value)); ok || !ad.mayTryAgain() {
+		if fix, ok = ad.test(ad.problem.ForAll(conf.Edit{Key: key.String(), Value: value})); ok || !ad.mayTryAgain() {
 			break
 		}
 	}
@@ -51,7 +52,7 @@ func (ad *adviser) frequentChecks() (fix testedFix, ok bool) {
 	if ad.problem.Service.Offer != nil || !ad.solution.sheet.sum().waitsForChecks() {
 		return fix, false
 	}
-	return ad.firstThatWorks("log.retention.check.interval.ms", slices.Values([]string{"1min", "30s", "10s"}))
+	return ad.firstThatWorks(conf.LogRetentionCheckIntervalMs, slices.Values([]string{"1min", "30s", "10s"}))
 }
 
 // quarteredSegments tries a quarter of the segment size each time, such as 256 MiB and then 64 MiB for 1 GiB, but at least 1 MiB.
@@ -72,7 +73,7 @@ func (ad *adviser) quarteredSegments() (fix testedFix, ok bool) {
 			sizes = append(sizes, size.Text())
 		}
 	}
-	return ad.firstThatWorks("segment.bytes", slices.Values(slices.Compact(sizes)))
+	return ad.firstThatWorks(conf.SegmentBytes, slices.Values(slices.Compact(sizes)))
 }
 
 // partitionPerBroker adds partitions, so that more brokers can share a topic. It suits only solved brokers, because the counts start from
@@ -94,7 +95,7 @@ func (ad *adviser) partitionPerBroker() (fix testedFix, ok bool) {
 			counts = append(counts, strconv.Itoa(n))
 		}
 	}
-	return ad.firstThatWorks("partitions", slices.Values(counts))
+	return ad.firstThatWorks(conf.Partitions, slices.Values(counts))
 }
 
 // largerDisk starts with the disk that the request or else the closest attempt needs, and doubles it.
@@ -109,7 +110,7 @@ func (ad *adviser) largerDisk() (fix testedFix, ok bool) {
 	if fix, ok := ad.higherMaximum(least); ok {
 		return fix, true
 	}
-	return ad.firstThatWorks("disk", geometric(int64(least), 2, 1, func(n int64) string {
+	return ad.firstThatWorks(conf.Disk, geometric(int64(least), 2, 1, func(n int64) string {
 		value, _ := ad.problem.DiskSetting(units.Bytes(n))
 		return value
 	}))
@@ -129,7 +130,7 @@ func (ad *adviser) moreBrokers() (fix testedFix, ok bool) {
 	if requested := ad.hardwareForRequest(Brokers); requested != nil && given < requested.Brokers && requested.Brokers <= usage.ReasonableBrokers(given) {
 		counts = slices.Values(slices.AppendSeq([]string{strconv.Itoa(requested.Brokers)}, counts))
 	}
-	return ad.firstThatWorks("brokers", counts)
+	return ad.firstThatWorks(conf.Brokers, counts)
 }
 
 // brokerCounts yields broker counts to try if an attempt does not fit. If its disk is larger than the service sells, they start

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -175,7 +173,7 @@ func (ad *adviser) roundedCounts(d *cluster.Description, topics []*cluster.Topic
 	for _, t := range topics {
 		// With a size limit or a throughput per partition, a topic does not share its load, and more partitions add data.
 		if count := roundUp(t.Partitions, brokers); count > t.Partitions && cluster.SharesItsLoad(d, t) {
-			settings = append(settings, conf.ReadEdit(ad.problem.KeyOf(t, "partitions"), strconv.Itoa(count)))
+			settings = append(settings, ad.problem.ForTopic(t, conf.Partitions.To(int64(count))))
 		}
 	}
 	return settings
@@ -210,7 +208,7 @@ func (ad *adviser) describeOffer(a *search.Attempt, settings conf.Edits, brokers
 	switch {
 	case topics == 1:
 		name := "the topic"
-		if topic, named := strings.CutSuffix(settings[0].Target(), ":partitions"); named { // the key has no name if the input has only one topic
+		if topic := settings[0].Topic; topic != "" { // the edit has no name if the input has only one topic
 			name = cluster.TopicList([]string{topic})
 		}
 		m.offer.Label = fmt.Sprintf("Give %s %s partitions", name, count)

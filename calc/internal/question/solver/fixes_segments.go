@@ -55,7 +55,7 @@ func (ad *adviser) addSegmentFix(topics []*cluster.Topic) {
 	}
 	fix.Effect = fit.WithRemoteSegments(fix.Effect, ad.attempt.Topics, settings)
 	for _, p := range settings {
-		r.Alternatives = append(r.Alternatives, Fix{p.Target(), p.Value, fmt.Sprintf("With %s=%s, %s.", p.Target(), p.Value, fix.Effect)})
+		r.Alternatives = append(r.Alternatives, Fix{p.Target(), p.Value, fmt.Sprintf("With %s, %s.", p, fix.Effect)})
 	}
 	r.segments = []brief.Fix{fix}
 }
@@ -67,7 +67,7 @@ func (ad *adviser) segmentsForLimits(topics []*cluster.Topic) (settings conf.Edi
 		log := cluster.LogOf(a.Topics, t)
 		// A negative limit is unlimited. A topic that has the smallest accepted segments already gets no setting.
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes && segmentFor(a, limit) < log.SegmentBytes {
-			settings = append(settings, conf.ReadEdit(ad.problem.KeyOf(t, "segment.bytes"), segmentFor(a, limit).Text()))
+			settings = append(settings, ad.problem.ForTopic(t, conf.SegmentBytes.To(segmentFor(a, limit))))
 		}
 	}
 	return settings

@@ -129,10 +129,10 @@ func (ad *adviser) cut(topics []cuttable) (settings conf.Edits) {
 	first := topics[0]
 	differs := func(c cuttable) bool { return !c.isGiven || c.key != first.key || c.retention != first.retention }
 	if len(topics) == len(p.Topics.Topics) && !slices.ContainsFunc(topics, differs) {
-		return p.ForAll(first.key, first.shorter.Text())
+		return p.ForAll(conf.Edit{Key: first.key, Value: first.shorter.Text()})
 	}
 	for _, c := range topics {
-		settings = append(settings, conf.ReadEdit(p.KeyOf(c.Topic, c.key), c.shorter.Text()))
+		settings = append(settings, p.ForTopic(c.Topic, conf.Edit{Key: c.key, Value: c.shorter.Text()}))
 	}
 	return settings
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
@@ -77,13 +76,13 @@ func (j job) neededLimits(p *problem.Problem) (counts, limits conf.Edits) {
 			usable := p.Units.DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
-			counts = append(counts, conf.ReadEdit(p.KeyOf(t, "partitions"), strconv.FormatInt(times*int64(t.Partitions), 10)))
+			counts = append(counts, p.ForTopic(t, conf.Partitions.To(times*int64(t.Partitions))))
 		}
-		limits = append(limits, conf.ReadEdit(p.KeyOf(t, "retention.bytes"), p.Units.SettingUp(size)))
+		limits = append(limits, p.ForTopic(t, conf.RetentionBytes.ToText(p.Units.SettingUp(size))))
 	}
 	differs := func(setting conf.Edit) bool { return setting.Value != limits[0].Value }
 	if len(limits) == len(p.Topics.Topics) && !slices.ContainsFunc(limits, differs) {
-		return counts, p.ForAll("retention.bytes", limits[0].Value)
+		return counts, p.ForAll(limits[0].For(""))
 	}
 	return counts, limits
 }
@@ -93,7 +92,7 @@ func (de *describer) addNeededLimits(r *Solution, a *search.Attempt) {
 	r.addNeeded(de.words.unknown().settings(a))
 	var limits conf.Edits
 	for _, i := range slices.Sorted(maps.Keys(a.NeededLimits)) {
-		limits = append(limits, conf.ReadEdit(de.problem.KeyOf(&a.Topics.Topics[i], "retention.bytes"), de.problem.Units.SettingUp(a.NeededLimits[i])))
+		limits = append(limits, de.problem.ForTopic(&a.Topics.Topics[i], conf.RetentionBytes.ToText(de.problem.Units.SettingUp(a.NeededLimits[i]))))
 	}
 	r.addNeeds(nil, limits)
 }
@@ -101,7 +100,7 @@ func (de *describer) addNeededLimits(r *Solution, a *search.Attempt) {
 // addNeeded lists some settings without which a solution does not hold.
 func (r *Solution) addNeeded(settings conf.Edits) {
 	for _, p := range settings {
-		r.Fixes = append(r.Fixes, Fix{p.Target(), p.Value, fmt.Sprintf("The answer needs %s=%s.", p.Target(), p.Value)})
+		r.Fixes = append(r.Fixes, Fix{p.Target(), p.Value, fmt.Sprintf("The answer needs %s.", p)})
 	}
 }
 

@@ -31,9 +31,9 @@ func (u solvedSizeLimit) answer(a *search.Attempt) string {
 	case a.KeepsLimits:
 		return "today's size limits"
 	case limitsBothKinds(a):
-		return fmt.Sprintf("%s (local.retention.bytes on tiered topics)", u.words.limitPair(a))
+		return fmt.Sprintf("%s (local.retention.bytes on tiered topics)", u.words.limitSetting(a))
 	}
-	return u.words.limitPair(a)
+	return u.words.limitSetting(a).String()
 }
 
 func (u solvedSizeLimit) settings(a *search.Attempt) conf.Edits {
@@ -55,7 +55,7 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 	if a.SizeLimit == search.NoSizeLimit {
 		return
 	}
-	r.headline.sizeLimit.Setting, r.headline.sizeLimit.HasBothKeys = u.words.limitPair(a), limitsBothKinds(a)
+	r.headline.sizeLimit.Setting, r.headline.sizeLimit.HasBothKeys = u.words.limitSetting(a).String(), limitsBothKinds(a)
 	var window units.Millis // the longest time in which writes come on top of the limit
 	var tiered []string
 	for _, i := range p.Varied {
@@ -106,13 +106,13 @@ func (u solvedSizeLimit) stateLimitsForTime(r *Solution, a *search.Attempt) {
 	for _, i := range p.Varied {
 		t := &a.Topics.Topics[i]
 		retention, size := cluster.LogOf(a.Topics, t).LocalRetention()
-		setting := problem.SizeKey(a.Topics.TopicInput(t)) + "=" + p.Units.SettingUp(size)
+		setting := conf.Edit{Key: problem.SizeKey(a.Topics.TopicInput(t)), Value: p.Units.SettingUp(size)}
 		// The headline gets the first topic with the largest limit, or the last topic if none has it.
 		if r.headline.value.Value != "" || size < a.SizeLimit && i != p.Varied[len(p.Varied)-1] {
-			others = append(others, t.Name+":"+setting)
+			others = append(others, setting.For(t.Name).String())
 			continue
 		}
-		r.headline.value = brief.Solved{Sought: brief.SizeLimit, Value: setting, Time: retention}
+		r.headline.value = brief.Solved{Sought: brief.SizeLimit, Value: setting.String(), Time: retention}
 		if len(a.Topics.Topics) > 1 {
 			r.headline.value.Topics = cluster.TopicList([]string{t.Name})
 		}
@@ -155,16 +155,16 @@ func explainReservedMisfit(r *Solution) {
 // cures are those of a retention time, for the same reason.
 func (solvedSizeLimit) cures() []cure { return solvedRetention{}.cures() }
 
-// limitPair returns the solved limit as key=value. The key is that for tiered topics if all are tiered.
-func (w words) limitPair(a *search.Attempt) string {
-	key := "retention.bytes"
+// limitSetting returns the solved limit as a setting without a topic. The key is that for tiered topics if all are tiered.
+func (w words) limitSetting(a *search.Attempt) conf.Edit {
+	key := conf.RetentionBytes
 	if limitsOnlyTiered(a) {
-		key = "local.retention.bytes"
+		key = conf.LocalRetentionBytes
 	}
 	if a.SizeLimit == search.NoSizeLimit {
-		return key + "=" + search.NoSizeLimit.ShortText()
+		return key.ToText(search.NoSizeLimit.ShortText())
 	}
-	return key + "=" + w.problem.Units.SettingDown(a.SizeLimit)
+	return key.ToText(w.problem.Units.SettingDown(a.SizeLimit))
 }
 
 // limitsOnlyTiered reports whether all topics that get the limit are tiered.

@@ -95,7 +95,7 @@ func (u solvedThroughput) topicRate(a *search.Attempt) (rate measured.PerDay) {
 // withScaledRates adds the settings to a solved rate with which alone it holds.
 func withScaledRates(rate string, in core.Input) string {
 	for _, p := range scaledRates(in) {
-		rate = fmt.Sprintf("%s with %s=%s", rate, p.Key, p.Value)
+		rate = fmt.Sprintf("%s with %s", rate, p)
 	}
 	return rate
 }
@@ -104,7 +104,7 @@ func withScaledRates(rate string, in core.Input) string {
 func scaledRates(in core.Input) (settings conf.Edits) {
 	for _, key := range [...]conf.Key[units.Rate]{conf.TopicPeak, conf.BurstRate} {
 		if rate := in.Value(key); in.Has(key) && !rate.Zero() {
-			settings = append(settings, conf.Edit{Key: key.String(), Value: rate.ShortText()})
+			settings = append(settings, key.ToText(rate.ShortText()))
 		}
 	}
 	return settings
@@ -119,17 +119,15 @@ func (u solvedThroughput) settings(a *search.Attempt) (settings conf.Edits) {
 		if !u.problem.IsScaled(t) {
 			continue
 		}
-		prefix := u.problem.PrefixOf(t)
-		if factor, ok := u.factorSetting(t, prefix); ok && !t.Produce.Zero() {
+		name := u.problem.NameInEdits(t)
+		if factor, ok := u.factorSetting(t, name); ok && !t.Produce.Zero() {
 			settings = append(settings, factor)
 			continue
 		}
 		if !t.Produce.Zero() {
-			settings = append(settings, conf.ReadEdit(prefix+"topic.produce", u.rateSetting(a, t)))
+			settings = append(settings, conf.TopicProduce.ToText(u.rateSetting(a, t)).For(name))
 		}
-		for _, p := range scaledRates(a.Topics.TopicInput(t)) {
-			settings = append(settings, conf.ReadEdit(prefix+p.Key, p.Value))
-		}
+		settings = append(settings, scaledRates(a.Topics.TopicInput(t)).For(name)...)
 	}
 	return settings
 }
@@ -149,7 +147,7 @@ func (u solvedThroughput) rateSetting(a *search.Attempt, t *cluster.Topic) strin
 
 // factorSetting returns the solved throughput of a topic as a multiple of today's, if only a size shows that. The rate rests on an
 // assumed age, but the factor holds for any.
-func (u solvedThroughput) factorSetting(t *cluster.Topic, prefix string) (setting conf.Edit, ok bool) {
+func (u solvedThroughput) factorSetting(t *cluster.Topic, name string) (setting conf.Edit, ok bool) {
 	delta := cluster.DeltaOf(u.problem.Topics)
 	if delta == nil || !cluster.IsDiskUsage(t) && !cluster.RetentionAssumed(t) || cluster.SizeOf(t).Specified {
 		return setting, false
@@ -159,11 +157,11 @@ func (u solvedThroughput) factorSetting(t *cluster.Topic, prefix string) (settin
 		return setting, false
 	}
 	if cluster.IsDiskUsage(t) { // the named topics get values of their own
-		prefix = ""
+		name = ""
 	}
 	today := max(during(delta.Topics()[i].Was.Produce, units.Day), 1)
 	permille := (intmath.MulDiv(during(t.Produce, units.Day), 10_000, today) + 5) / 10
-	return conf.ReadEdit(prefix+"topic.produce", notation.FactorText(permille, 1000)), true
+	return conf.TopicProduce.ToText(notation.FactorText(permille, 1000)).For(name), true
 }
 
 func (u solvedThroughput) state(de *describer, r *Solution, a *search.Attempt) {

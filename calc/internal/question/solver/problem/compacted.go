@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/question/solver/progress"
@@ -60,7 +61,7 @@ func (p *Problem) weighKeys(meter *progress.Meter) {
 func (p *Problem) AskForKeys(topic string) *cluster.Problem {
 	key := "topic.keys"
 	if len(p.Topics.Topics) > 1 {
-		key = topic + ":" + key
+		key = names.WithTopic(topic, key)
 	}
 	return &cluster.Problem{Topic: topic, Setting: "record.keys", Text: fmt.Sprintf("topic %q is compacted, so its size depends on the number "+
 		"of distinct keys; set %s (or record.keys per partition), or set horizon to size for a fixed time", topic, key)}

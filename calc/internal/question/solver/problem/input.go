@@ -49,7 +49,7 @@ func readCluster(s *scenario.Scenario, target Target) (*scenario.Scenario, *scen
 	c, err := s.Cluster(open...)
 	// An input without a topic gets one with the default name, if it has settings for all topics or a cleanup.policy. So does a question
 	// about retention.bytes, which needs a topic to apply to.
-	_, describesTopic := TypedValue(s.Input.Settings, "cleanup.policy")
+	describesTopic := s.Input.Settings.Has("cleanup.policy")
 	lacksTopic := err == nil && len(c.Description.Topics) == 0
 	if lacksTopic && (len(c.Description.Settings) > 0 || describesTopic || target == SizeLimit) {
 		s = s.Edited(func(in *scenario.Input) { in.Topics = []string{new(core.Input).Value(conf.TopicName)} })

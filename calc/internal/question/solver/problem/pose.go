@@ -107,10 +107,10 @@ func (p *Problem) takeBrokers() {
 	}
 	p.Disk = p.Template.Disk()
 	p.Units = cluster.UnitChoice(d).For(p.Disk, format.Decimal)
-	if text, given := TypedValue(p.Typed, "disk"); given && !cluster.HasTypedSizes(d) { // sizes in log.dirs win over disk
+	if p.Typed.Has("disk") && !cluster.HasTypedSizes(d) { // sizes in log.dirs win over disk
 		// The typed size was divided among the log directories, which drops a remainder, so it is restored.
 		// p.Disk is 0 if the disk is solved for, and the typed size must then not come back.
-		if size, ok := core.ParseAmount(conf.Disk, text); ok && 0 < p.Disk && p.Disk < size {
+		if size, ok := core.ParseAmount(conf.Disk, p.Typed.Get("disk")); ok && 0 < p.Disk && p.Disk < size {
 			p.Disk = size
 		}
 	} else if p.Disk == 0 && p.Service.Limits.DiskStep > 0 {
@@ -206,9 +206,8 @@ func (p *Problem) simplifyTopics() {
 			used[id] = true
 		}
 	}
-	_, countTyped := TypedValue(p.Typed, "brokers")
 	startsFromToday := p.Scenario.KeepsReplicas() || p.Input.IsChange || p.Template.Balanced
-	asksToSpread := countTyped && len(used) != p.Brokers && !startsFromToday
+	asksToSpread := p.Typed.Has("brokers") && len(used) != p.Brokers && !startsFromToday
 	sameBrokers := p.Target != Brokers && len(d.Brokers) == p.Brokers
 	keep := sameBrokers && !asksToSpread
 	dropped := false

@@ -12,40 +12,36 @@ import (
 
 // This file writes settings so that they take effect if the user adds them to the input.
 
-// TypedValue returns the value of one of the user's settings.
-func TypedValue(typed conf.Edits, key string) (string, bool) {
-	if i := slices.IndexFunc(typed, func(p conf.Edit) bool { return p.Target() == key }); i >= 0 {
-		return typed[i].Value, true
-	}
-	return "", false
-}
-
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
 func (p *Problem) hasOwn(t *cluster.Topic, key string) bool {
-	_, typed := TypedValue(p.Input.Settings, t.Name+":"+key)
-	return typed && !p.Input.IsPlan
+	return p.hasTyped(t, key) && !p.Input.IsPlan
 }
 
-// KeyOf returns the key that changes a setting of one topic. The only topic usually needs no name.
-func (p *Problem) KeyOf(t *cluster.Topic, key string) string {
-	if len(p.Topics.Topics) > 1 || p.hasOwn(t, key) {
-		return t.Name + ":" + key
+// hasTyped reports whether the input has a key with the name of a topic.
+func (p *Problem) hasTyped(t *cluster.Topic, key string) bool {
+	return slices.ContainsFunc(p.Input.Settings, func(e conf.Edit) bool { return e.Topic == t.Name && e.Key == key })
+}
+
+// ForTopic returns an edit so that it changes one topic. The only topic usually needs no name.
+func (p *Problem) ForTopic(t *cluster.Topic, edit conf.Edit) conf.Edit {
+	if len(p.Topics.Topics) > 1 || p.hasOwn(t, edit.Key) {
+		return edit.For(t.Name)
 	}
-	return key
+	return edit
 }
 
 // ForAll returns the settings that give all topics, or all disks, one value.
-func (p *Problem) ForAll(key, value string) (settings conf.Edits) {
-	if key == "disk" {
-		return p.Scenario.AsOrdered(append(conf.Edits{{Key: key, Value: value}}, p.Scenario.PathsWithoutSizes()...))
+func (p *Problem) ForAll(edit conf.Edit) (settings conf.Edits) {
+	if edit.Sets(conf.Disk) {
+		return p.Scenario.AsOrdered(append(conf.Edits{edit}, p.Scenario.PathsWithoutSizes()...))
 	}
 	for i := range p.Topics.Topics {
-		if t := &p.Topics.Topics[i]; p.hasOwn(t, key) {
-			settings = append(settings, conf.Edit{Topic: t.Name, Key: key, Value: value})
+		if t := &p.Topics.Topics[i]; p.hasOwn(t, edit.Key) {
+			settings = append(settings, edit.For(t.Name))
 		}
 	}
 	if len(settings) < len(p.Topics.Topics) {
-		settings = slices.Insert(settings, 0, conf.Edit{Key: key, Value: value})
+		settings = slices.Insert(settings, 0, edit)
 	}
 	return settings
 }
@@ -71,15 +67,15 @@ func (p *Problem) SolvedSettings(topics *cluster.Description) (settings conf.Edi
 		t := &topics.Topics[i]
 		in := topics.TopicInput(t)
 		key := p.SolvedKey(in)
-		settings = append(settings, conf.ReadEdit(p.PrefixOf(t)+key, in.Get(key)))
+		settings = append(settings, conf.Edit{Topic: p.NameInEdits(t), Key: key, Value: in.Get(key)})
 	}
 	return settings
 }
 
-// PrefixOf returns the start of the keys of a topic. The only topic needs no name.
-func (p *Problem) PrefixOf(t *cluster.Topic) string {
+// NameInEdits returns the name of a topic, or "" for the only one, which needs none.
+func (p *Problem) NameInEdits(t *cluster.Topic) string {
 	if len(p.Topics.Topics) > 1 {
-		return t.Name + ":"
+		return t.Name
 	}
 	return ""
 }

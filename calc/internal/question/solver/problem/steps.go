@@ -13,7 +13,7 @@ import (
 
 // isSolved reports whether a setting is the retention that is solved for.
 func (p *Problem) isSolved(setting conf.Edit) bool {
-	row, _, _ := core.SettingOf(setting.Target())
+	row, _, _ := core.SettingOf(setting.Key)
 	key := strings.TrimPrefix(row.Key, "local.")
 	return p.Target == Retention && key == "retention.ms" || p.Target == SizeLimit && key == "retention.bytes"
 }
@@ -48,7 +48,7 @@ func (p *Problem) changesBesideSolved(changes []cluster.Change) (kept []cluster.
 func (p *Problem) dropSolvedSteps() (dropped bool) {
 	isSolved := func(field string) bool {
 		key, _, _ := strings.Cut(field, "=")
-		return p.isSolved(conf.ReadEdit(key, ""))
+		return p.isSolved(conf.Edit{Key: key})
 	}
 	for _, i := range p.Varied {
 		t := &p.Topics.Topics[i]

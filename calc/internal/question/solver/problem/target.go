@@ -68,8 +68,6 @@ func (p *Problem) chooseTarget() error {
 
 // openTarget returns the value that the input leaves open, or "" if the throughput has to be asked for first.
 func (p *Problem) openTarget(topics topicStates) (Target, error) {
-	_, diskTyped := TypedValue(p.Typed, string(Disk))
-	_, brokersTyped := TypedValue(p.Typed, string(Brokers))
 	running := p.Input.IsObserved
 	hasHardware := p.Disk > 0 && p.Brokers > 0
 	noLoad := topics.idle && p.UnknownRates.Limited == nil // no throughput, and no size limit to count instead
@@ -86,9 +84,9 @@ func (p *Problem) openTarget(topics topicStates) (Target, error) {
 	// The files of a running cluster can have all three values, so only typed ones are fixed. The disk is solved for unless it is typed,
 	// and then the brokers are, unless a retention time is open. If the files show no retention setting at all, a solved disk
 	// would rest on Kafka's default, so the later cases prefer to solve for the retention.
-	case running && !diskTyped && topics.limited:
+	case running && !p.Typed.Has("disk") && topics.limited:
 		return Disk, nil
-	case running && !topics.open && !brokersTyped:
+	case running && !topics.open && !p.Typed.Has("brokers"):
 		return Brokers, nil
 	case hasHardware:
 		return p.targetForHardware(topics)
@@ -138,13 +136,12 @@ var hardwareExamples = map[Target]string{Disk: "disk=4TB", Brokers: "brokers=3",
 // checkHardware requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
 func (p *Problem) checkHardware(value Target, known bool) error {
 	key := string(value)
-	_, wasTyped := TypedValue(p.Typed, key)
 	switch {
 	case p.Target != value && !known:
 		return scenario.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[value])
 	case p.Target != value, p.Question.IgnoreSolved:
 		return nil
-	case wasTyped:
+	case p.Typed.Has(key):
 		return scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key)
 	case known && !p.Input.IsObserved: // a running cluster always has the value, so only other files need the warning
 		p.warn("the value of %s in the files is not used, because it is solved for", key)

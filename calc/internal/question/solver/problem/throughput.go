@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -43,13 +45,12 @@ func (p *Problem) checkThroughput() error {
 		}
 		// Its throughput is solved for, but nothing limits its size at any throughput.
 		problem := &cluster.Problem{Topic: t.Name}
-		log, prefix := cluster.LogOf(p.Topics, t), p.PrefixOf(t)
-		if log.Compact {
+		if name := p.NameInEdits(t); cluster.LogOf(p.Topics, t).Compact {
 			problem = p.AskForKeys(t.Name)
 		} else {
 			problem.Setting = "retention.ms"
-			problem.Text = fmt.Sprintf("topic %q has unlimited retention, so any throughput fills the disk; set %sretention.ms or %sretention.bytes, "+
-				"or set horizon to size for a fixed time", t.Name, prefix, prefix)
+			problem.Text = fmt.Sprintf("topic %q has unlimited retention, so any throughput fills the disk; set %s or %s, "+
+				"or set horizon to size for a fixed time", t.Name, names.WithTopic(name, "retention.ms"), names.WithTopic(name, "retention.bytes"))
 		}
 		errs = append(errs, problem)
 	}
@@ -79,7 +80,7 @@ func (p *Problem) holdsTodaysData() bool {
 // askForThroughput returns one request for all topics that nothing bounds. Its examples are for the first.
 func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 	t := topics[0]
-	log, prefix := cluster.LogOf(p.Topics, t), p.PrefixOf(t)
+	log, name := cluster.LogOf(p.Topics, t), p.NameInEdits(t)
 	text := fmt.Sprintf("topic %q has no write throughput", t.Name)
 	if len(topics) > 1 {
 		text = fmt.Sprintf("%s have no write throughput", cluster.TopicList(cluster.NamesOf(topics)))
@@ -89,16 +90,16 @@ func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 		text = fmt.Sprintf("Kafka ignores retention.bytes on the compacted topic %q; %s", t.Name, text)
 	}
 	// Offer only the inputs that can bound this kind of topic.
-	ways := []string{fmt.Sprintf("a rate (%stopic.produce=5MB/s)", prefix)}
-	isOfTool := strings.HasPrefix(prefix, "_") // such as _schemas, which is small, and whose throughput nobody knows
+	ways := []string{fmt.Sprintf("a rate (%s)", conf.TopicProduce.ToText("5MB/s").For(name))}
+	isOfTool := strings.HasPrefix(name, "_") // such as _schemas, which is small, and whose throughput nobody knows
 	if log.Delete && !isOfTool {
-		ways = append(ways, fmt.Sprintf("a daily volume (%stopic.produce=400GB/d)", prefix),
-			fmt.Sprintf("a measured size (%stopic.size=2TB)", prefix), fmt.Sprintf("a size limit (%sretention.bytes)", prefix))
+		ways = append(ways, fmt.Sprintf("a daily volume (%s)", conf.TopicProduce.ToText("400GB/d").For(name)),
+			fmt.Sprintf("a measured size (%s)", conf.TopicSize.ToText("2TB").For(name)), fmt.Sprintf("a size limit (%s)", names.WithTopic(name, "retention.bytes")))
 	} else if log.Compact && !p.Topics.TopicInput(t).IsSet("record.keys") {
-		ways[0] = fmt.Sprintf("%s and the number of keys (%stopic.keys=1M)", ways[0], prefix)
+		ways[0] = fmt.Sprintf("%s and the number of keys (%s)", ways[0], conf.TopicKeys.ToText("1M").For(name))
 	}
-	if isOfTool || onlyCompacts && prefix != "" { // that is enough for a small one
-		ways = slices.Insert(ways, 0, fmt.Sprintf("its size today (%stopic.size=5MB)", prefix))
+	if isOfTool || onlyCompacts && name != "" { // that is enough for a small one
+		ways = slices.Insert(ways, 0, fmt.Sprintf("its size today (%s)", conf.TopicSize.ToText("5MB").For(name)))
 	}
 	text += "; " + fmt.Sprintf("set %s", textfmt.Or(ways))
 	// For a single topic, a size per 1 MB/s is at least a partial answer. It is throughput × time, so it needs a retention time (limited),

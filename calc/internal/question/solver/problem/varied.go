@@ -91,7 +91,7 @@ func (p *Problem) chooseTopic() error {
 	}
 	// A setting for the solved key contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's
 	// value, from which the throughput of a measured size is inferred.
-	if _, typed := TypedValue(p.Input.Settings, name+":"+key); typed && !p.Question.IgnoreSolved && !p.inferred() {
+	if p.hasTyped(t, key) && !p.Question.IgnoreSolved && !p.inferred() {
 		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
 	return p.vary([]int{i})
@@ -140,9 +140,9 @@ func (p *Problem) chooseVaried() error {
 		if p.Service.IsDefault(t, key) || !t.Settings.Has(key) {
 			inherited = append(inherited, i)
 		}
-		for _, p := range p.Input.Settings {
-			if row, _, _ := core.SettingOf(p.Target()); row.Key == key {
-				typed = p.Target()
+		for _, e := range p.Input.Settings {
+			if row, _, _ := core.SettingOf(e.Key); e.Topic == "" && row.Key == key {
+				typed = e.Key
 			}
 		}
 	}
@@ -182,9 +182,9 @@ func (p *Problem) chooseLimited() error {
 	for i := range p.Topics.Topics {
 		t := &p.Topics.Topics[i]
 		key := SizeKey(p.Topics.TopicInput(t))
-		entered := slices.ContainsFunc(p.Input.Settings, func(p conf.Edit) bool {
-			row, _, _ := core.SettingOf(strings.TrimPrefix(p.Target(), t.Name+":"))
-			return row.Key == key
+		entered := slices.ContainsFunc(p.Input.Settings, func(e conf.Edit) bool {
+			row, _, _ := core.SettingOf(e.Key)
+			return row.Key == key && (e.Topic == "" || e.Topic == t.Name)
 		})
 		switch {
 		case key == "" || !p.MayCut(t): // a topic that is only compacted has no key
