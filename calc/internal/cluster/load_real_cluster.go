@@ -31,7 +31,7 @@ type realCluster struct {
 	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
 	partial   bool                                    // the sizes are those of only some topics
 	version   units.Version                           // as in [permit.Cluster]
-	limit     int64                                   // the same
+	limit     usage.Limit                             // the same
 
 	unreached []int32 // the brokers that a scan could not connect to, and whose log directories no other file lists
 
@@ -48,7 +48,7 @@ func (l *loader) addRealCluster(settings conf.Edits, leaving []int32) {
 	racks, _ := parseCount(valueOf(settings, "racks")) // defineBrokers reports an invalid count
 	l.Description.realCluster = realCluster{
 		brokers: map[int32][]placement.DirSpec{}, racks: map[int32]string{}, oneRack: racks == 1,
-		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: usage.Goals{MaxUsage: l.MaxUsage}.Limit(),
+		topics: map[string]*inventory.Topic{}, sizes: l.Inventory.Sizes, limit: l.Goals.Limit(),
 		obstacles: map[placement.Partition]permit.Obstacle{}, lagging: map[placement.Partition]bool{},
 		version: ScannedVersion(l.Inventory, settings), observed: Observed(l.Inventory),
 		hidesRacks: racks == 1 && l.Inventory.Racks != nil && l.Inventory.Racks.N > 1,

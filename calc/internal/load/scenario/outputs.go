@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
@@ -82,7 +81,7 @@ func (s *Scenario) replacedLevels(d *cluster.Description) (gaps []gap.Gap) {
 				now += replica.Bytes
 			}
 		}
-		if size > 0 && n.AtMost > now && int64(n.AtMost) > intmath.MulDiv(int64(size), s.Goals.UsageLimit(), 10_000) {
+		if size > 0 && n.AtMost > now && n.AtMost > s.Goals.UsageLimit().Of(size) {
 			where := InFile(fmt.Sprintf("the output at line %d", max(n.Line, 1)), n.File)
 			gaps, places = append(gaps, GapOfReplaced(where, dir, n.AtMost, size)), append(places, n.Place)
 		}

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -25,7 +24,7 @@ func (d Dir) Room() units.Bytes {
 }
 
 func (l *Ledger) isAboveLimit(d Dir) bool {
-	return d.Size > 0 && int64(d.Used) > intmath.MulDiv(int64(d.Size), l.Limit, 100*100)
+	return d.Size > 0 && d.Used > l.Limit.Of(d.Size)
 }
 
 // IsAboveLimit reports whether a log directory is above the usage limit before the moves.

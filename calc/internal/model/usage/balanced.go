@@ -88,7 +88,7 @@ func (e *Evaluation) newBalancing(kafka *layout) *balancing {
 
 // DoesAsWell reports whether a peak is at most 1 % above the best one, and does not pass the usage limit where that one stays below it.
 func (c *Cluster) DoesAsWell(peak, best, size units.Bytes) bool {
-	limit := units.Bytes(intmath.MulDiv(int64(size), c.UsageLimit, 100*100))
+	limit := c.UsageLimit.Of(size)
 	return peak-best <= best/100 && (peak <= limit || best > limit)
 }
 
@@ -122,7 +122,7 @@ func (b *balancing) disks() balance.Cluster {
 		}
 		d.Crowded, d.Free = b.today.Crowded[id], b.today.Free[id]>>b.shift
 		if bought := b.evaluation.Placement.Autoscaling.BoughtSize(dir.Size); bought > 0 && b.safeIntervals > 0 { // no move waits for autoscaling
-			d.Usable = units.Bytes(intmath.MulDiv(int64(bought), b.evaluation.Placement.UsageLimit, 100*100)) >> b.shift
+			d.Usable = b.evaluation.Placement.UsageLimit.Of(bought) >> b.shift
 			d.Room = max(bought-1-other, 0) >> b.shift
 		}
 		c.Disks = append(c.Disks, d)

@@ -20,7 +20,7 @@ func (b *balancing) rackLimits() []units.Bytes {
 	}
 	for i, dir := range b.evaluation.Placement.Dirs {
 		if limits[i] = fullest; dir.Size > 0 {
-			limits[i] = units.Bytes(intmath.MulDiv(int64(dir.Size), b.evaluation.Placement.UsageLimit, 100*100))
+			limits[i] = b.evaluation.Placement.UsageLimit.Of(dir.Size)
 		}
 	}
 	return limits

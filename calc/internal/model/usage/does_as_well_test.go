@@ -8,7 +8,7 @@ import (
 
 func TestAPeakThatPassesTheLimitDoesNotDoAsWell(t *testing.T) {
 	t.Parallel()
-	c := &Cluster{UsageLimit: 80 * 100}
+	c := &Cluster{UsageLimit: LimitAt(80)}
 	assert.True(t, c.DoesAsWell(705, 700, 1000))
 	assert.False(t, c.DoesAsWell(710, 700, 1000), "it is over 1 % worse")
 	assert.False(t, c.DoesAsWell(805, 799, 1000), "only the best one stays below the limit")

@@ -24,8 +24,8 @@ type Cluster struct {
 	Order    Order
 	Today    *Today // nil unless the files show a running cluster
 
-	// UsageLimit is max.disk.usage in hundredths of a percent, or 0 if it is unknown.
-	UsageLimit int64
+	// UsageLimit is zero if it is unknown.
+	UsageLimit Limit
 
 	Divisible Divisible
 	Used      *Used // may be nil

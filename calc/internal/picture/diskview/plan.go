@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/chart"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc/units"
@@ -74,7 +73,7 @@ func (p *Plan) Picture(c answer.PlanCase) *Picture {
 }
 
 func (p *Plan) limitOf(d answer.PlanDisk) units.Bytes {
-	return brief.Limit(10 * p.MaxUsagePermille).Of(d.Size)
+	return p.Limit.Of(d.Size)
 }
 
 // disk returns the bar of a disk. Without a size, it has the given capacity.

@@ -32,7 +32,7 @@ type Disk struct {
 	Before, After Dir
 	Located       bool // Before and After are the same log directory
 	Fullest       Dir  // after the change
-	MaxUsage      int64
+	Limit         usage.Limit
 	Exceeded      bool
 	// Filling names the topics that the change makes grow without end, at a known throughput.
 	Filling []string
@@ -56,7 +56,7 @@ type tally struct {
 }
 
 func (d *Disk) above(dir Dir) bool {
-	return int64(dir.Peak) > intmath.MulDiv(int64(dir.Size), d.MaxUsage, scenario.Whole)
+	return dir.Peak > d.Limit.Of(dir.Size)
 }
 
 // addDisk places both sides on their brokers, if a disk size is known.
@@ -69,12 +69,12 @@ func (r *Result) addDisk(before, after *side, sizes *usage.Workload, progress fu
 	}
 	r.brokers, r.uncounted = now, l.uncounted
 	if now.Disk() == 0 {
-		if after.MaxUsage > 0 {
+		if after.Usage.Share > 0 {
 			r.Warnings = append(r.Warnings, "max.disk.usage is not checked, because no disk size is known; set brokers and disk")
 		}
 		return nil
 	}
-	d := &Disk{MaxUsage: after.UsageLimit(), survives: after.OfDisks().Survive, Filling: r.fillingTopics()}
+	d := &Disk{Limit: after.UsageLimit(), survives: after.OfDisks().Survive, Filling: r.fillingTopics()}
 	located := slices.ContainsFunc(oldTopics, func(t usage.Topic) bool { return t.Assignment != nil })
 	existing := existingPart(old, now, located, r.change.Rebalances)
 	d.reassigned = now.Balanced && now.DirCount() > old.DirCount() || r.change.Rebalances && len(now.Brokers) > len(old.Brokers)

@@ -105,7 +105,7 @@ func (r *Result) JSON(headline string, fails bool) ([]byte, error) {
 		out.Departures = append(out.Departures, departureJSON{outcomeNames[d.Outcome], d.Topic, d.Pool})
 	}
 	if d := r.Disk; d != nil {
-		out.Disk = &diskJSON{Before: d.Before.json(), After: d.After.json(), MaxUsage: d.MaxUsage / 10, Exceeded: d.Exceeded || d.lags, Uncounted: len(d.uncounted)}
+		out.Disk = &diskJSON{Before: d.Before.json(), After: d.After.json(), MaxUsage: d.Limit.Share / 10, Exceeded: d.Exceeded || d.lags, Uncounted: len(d.uncounted)}
 		if d.Located {
 			out.Disk.Broker, out.Disk.LogDir = &d.After.Broker, &d.After.Path
 		}

@@ -211,7 +211,7 @@ func (d *Disk) parts(q quote) []brief.Part {
 		Dir: d.subject(q), Before: d.Before.amount(), After: d.After.amount(), Rises: d.Exceeded, Reassigned: d.reassigned, Uncounted: len(d.uncounted),
 	}
 	if d.above(d.After) {
-		u.Above = brief.Limit(d.MaxUsage)
+		u.Above = d.Limit
 	}
 	if changes.Share(d.Fullest.amount()) != changes.Share(u.After) {
 		return []brief.Part{u, changes.FullestIs{Broker: d.Fullest.Broker, Usage: d.Fullest.amount()}}

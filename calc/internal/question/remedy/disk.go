@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -139,7 +138,7 @@ func (s *Search) sizeLimits(further []conf.Edits) (attempts []conf.Edits) {
 		for _, i := range s.Own {
 			topics[i] = limited
 		}
-		size := infer.LargestSizeLimit(s.Placed, topics, s.Goals.Survive, brief.Limit(s.Goals.Limit()).Of(cmp.Or(s.InTime, s.Placed.Placement.Disk())))
+		size := infer.LargestSizeLimit(s.Placed, topics, s.Goals.Survive, s.Goals.Limit().Of(cmp.Or(s.InTime, s.Placed.Placement.Disk())))
 		if size == 0 {
 			continue
 		}
@@ -158,7 +157,7 @@ func (s *Search) sizeLimits(further []conf.Edits) (attempts []conf.Edits) {
 // LowerSizeLimit keeps the replicas of a topic without a throughput within max.disk.usage.
 func LowerSizeLimit(s *Search) []Option {
 	l, _ := outcome.SizeLimitOf(s.Simulated)
-	share := max(0, brief.Limit(s.Goals.Limit()).Of(l.Dir.Size)-l.Dir.Others) / units.Bytes(max(1, l.Dir.Replicas))
+	share := max(0, s.Goals.Limit().Of(l.Dir.Size)-l.Dir.Others) / units.Bytes(max(1, l.Dir.Replicas))
 	segment := min(s.Log.SegmentBytes, s.powerOfTwo(conf.SegmentBytes, share/4))
 	return []Option{{attempts: s.sizeLimits([]conf.Edits{{conf.SegmentBytes.To(segment)}})}}
 }
@@ -169,7 +168,7 @@ func NameDisk(s *Search) []Option {
 	if a == nil {
 		return nil
 	}
-	return []Option{either(conf.Disk.ToText(s.Units.SettingUp(brief.Limit(s.Goals.Limit()).Disk(outcome.BrokerPeak(a)))))}
+	return []Option{either(conf.Disk.ToText(s.Units.SettingUp(s.Goals.Limit().Disk(outcome.BrokerPeak(a)))))}
 }
 
 // LongerHorizon simulates until the answer no longer changes.

@@ -6,7 +6,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -66,7 +65,7 @@ func (v *verifier) withLongestTime(fix *Fix, o Option) *Fix {
 		high.Time = 2 * low.Time
 	}
 	search := v.search.newVerifier(v.target) // the earlier attempts may have used up the budget
-	estimate, allowed := fix, brief.Limit(v.search.Goals.Limit()).Of(fix.WorstAfter().Size)
+	estimate, allowed := fix, v.search.Goals.Limit().Of(fix.WorstAfter().Size)
 	LongestTime(low, high, allowed, func(time units.Millis) (units.Bytes, bool) {
 		settings := slices.Clone(fix.Settings)
 		settings[i].Value = time.Text()

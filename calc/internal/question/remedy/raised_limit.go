@@ -6,7 +6,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -24,7 +23,7 @@ func (v *verifier) withLargestLimit(fix *Fix, o Option) *Fix {
 	}
 	worst := fix.WorstAfter()
 	search := infer.LimitSearch{
-		From: infer.LimitProbe{Size: outcome.LocalRetention(fix.After.Log).Bytes, Used: worst.Peak, Allowed: brief.Limit(v.search.Goals.Limit()).Of(worst.Size)},
+		From: infer.LimitProbe{Size: outcome.LocalRetention(fix.After.Log).Bytes, Used: worst.Peak, Allowed: v.search.Goals.Limit().Of(worst.Size)},
 		Most: worst.Size, Units: v.search.Units,
 		Try: func(size units.Bytes) infer.LimitProbe {
 			if change, _ := v.search.apply(with(size)); change != nil {

@@ -85,7 +85,7 @@ type Search struct {
 // Room returns what the fullest log directory may store in normal operation, so that it is within max.disk.usage in the worst
 // case. peak is what it stores today.
 func Room(goals usage.Goals, worst usage.Case, peak units.Bytes) units.Bytes {
-	return units.Bytes(intmath.MulDiv(int64(brief.Limit(goals.Limit()).Of(worst.Size)), int64(max(peak, 1)), int64(max(worst.Peak, 1))))
+	return units.Bytes(intmath.MulDiv(int64(goals.Limit().Of(worst.Size)), int64(max(peak, 1)), int64(max(worst.Peak, 1))))
 }
 
 // Candidates proposes the approaches to a finding, the least harmful first.

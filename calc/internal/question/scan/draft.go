@@ -26,7 +26,7 @@ func Draft(r *Result, goals scenario.Goals, now units.Millis) brief.Draft {
 	s := r.summary(now)
 	d := brief.Draft{
 		Question: strings.TrimSuffix(r.scope(), "."),
-		Limit:    brief.Limit(goals.UsageLimit()), Units: r.Units, Gaps: GapsOf(r), Unused: Unused(r.model.in.Settings),
+		Limit:    goals.UsageLimit(), Units: r.Units, Gaps: GapsOf(r), Unused: Unused(r.model.in.Settings),
 		Next: []brief.Step{{Type: "--details", For: "all rows, findings and commands"}},
 	}
 	// The zero value stands for "only one broker is known". That is true of every listing, and d.Question already says "1 broker".

@@ -15,7 +15,7 @@ func (m *model) doubtSharing(v *volume) {
 	if !v.mayBeSeveral { // empty disks of one size report the same free space, and so look like one volume
 		return
 	}
-	status := func(u usage) string {
+	status := func(u trajectory) string {
 		_, peak := u.peak()
 		return m.limit().Status(sum(v.outside(), peak), v.total)
 	}

@@ -62,7 +62,7 @@ func (m *model) fallOn(v *volume) *decidingFall {
 }
 
 // fitsAfter reports whether a volume with the usage u has room until the horizon if some falls last. Those may be nil.
-func (m *model) fitsAfter(fall *decidingFall, v *volume, u usage) bool {
+func (m *model) fitsAfter(fall *decidingFall, v *volume, u trajectory) bool {
 	return fall != nil && m.reach(v.room(), func(i int) units.Bytes { return u[i].highest() - u[i].guess - fall.saved[i] }) == nil
 }
 

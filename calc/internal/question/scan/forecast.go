@@ -27,8 +27,8 @@ const (
 	minorShare = 20
 )
 
-// usage is the forecast for some replicas, with one element for each of [model.times].
-type usage []level
+// trajectory is the forecast for some replicas, with one element for each of [model.times].
+type trajectory []level
 
 // level is the usage at one time.
 type level struct {
@@ -46,7 +46,7 @@ func (l *level) highest() units.Bytes { return intmath.Add(l.high, l.highCopy) }
 func (l *level) likely() units.Bytes { return intmath.Add(l.mean, l.meanCopy) }
 
 // add adds the usage of a replica whose size is now. With a sign of -1, it removes it again, except for its copies.
-func (u usage) add(replica usage, now, sign units.Bytes) {
+func (u trajectory) add(replica trajectory, now, sign units.Bytes) {
 	u[0].low += sign * now
 	u[0].mean += sign * now
 	u[0].high += sign * now
@@ -62,7 +62,7 @@ func (u usage) add(replica usage, now, sign units.Bytes) {
 }
 
 // peak returns the peak at the average and at the highest throughput.
-func (u usage) peak() (mean, high units.Bytes) {
+func (u trajectory) peak() (mean, high units.Bytes) {
 	for _, l := range u {
 		mean = max(mean, l.likely())
 		high = max(high, l.highest())
@@ -71,7 +71,7 @@ func (u usage) peak() (mean, high units.Bytes) {
 }
 
 // certainPeak returns the peak at the highest throughput, without what rests on unknown configs or keys.
-func (u usage) certainPeak() (peak units.Bytes) {
+func (u trajectory) certainPeak() (peak units.Bytes) {
 	for _, l := range u {
 		peak = max(peak, l.highest()-l.guess)
 	}
@@ -147,7 +147,7 @@ func (m *model) forecast(progress Progress) bool {
 		}
 	}
 	for _, d := range m.dirs {
-		d.usage = make(usage, len(m.times))
+		d.usage = make(trajectory, len(m.times))
 		for k := range layers {
 			// The chart has a layer for each of the largest topics, and one for all others.
 			d.layers[k] = make([]units.Bytes, len(m.times))
@@ -170,10 +170,10 @@ func (m *model) forecast(progress Progress) bool {
 			for k := range p.replicas {
 				r := &p.replicas[k]
 				u, layer := f.usageOf(r, &t.planned), r.dir.layers[t.layer]
-				r.dir.add(u, r.size(), 1)
+				r.dir.usage.add(u, r.size(), 1)
 				if v := r.dir.volume; r.isIncoming() {
 					if v.incoming == nil {
-						v.incoming = make(usage, len(m.times))
+						v.incoming = make(trajectory, len(m.times))
 					}
 					v.incoming.add(u, r.size(), 1)
 				}
@@ -192,7 +192,7 @@ func (m *model) forecast(progress Progress) bool {
 		}
 	}
 	for _, v := range m.volumes {
-		v.usage = make(usage, len(m.times))
+		v.usage = make(trajectory, len(m.times))
 		for _, d := range v.dirs {
 			for i, l := range d.usage {
 				// The log cleaner's copies add up too, unlike within one log directory (see [usage.add]). That is the cautious case: the log

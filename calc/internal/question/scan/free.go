@@ -291,7 +291,7 @@ func (p *planner) noteLossless(all []Option) {
 }
 
 // finish sets what an option frees. forecast returns the usage of the target's volume afterwards; see [Option.forecast].
-func (p *planner) finish(o *Option, freed units.Bytes, forecast func() usage) {
+func (p *planner) finish(o *Option, freed units.Bytes, forecast func() trajectory) {
 	o.Freed = p.model.units.Down(freed)
 	o.Enough = freed >= p.need
 	if o.Enough {

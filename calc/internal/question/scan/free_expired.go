@@ -158,7 +158,7 @@ func (m *model) minuteAfter(at units.Millis) string {
 
 // withoutOldest returns the forecast for a replica after a deletion that frees some of it. Nothing shows whether the records that stay block
 // retention too, so the log either keeps its new size, or grows at most as it would have.
-func (f *forecaster) withoutOldest(r *replica, freed units.Bytes) usage {
+func (f *forecaster) withoutOldest(r *replica, freed units.Bytes) trajectory {
 	u := slices.Clone(f.usageOf(r, &r.partition.topic.planned))
 	rate := r.partition.rate
 	kept := r.size() - freed

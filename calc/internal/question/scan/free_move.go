@@ -44,7 +44,7 @@ func (p *planner) moves() []Option {
 		after.add(p.usageOf(m.replica, &m.partition.topic.planned), m.size(), -1)
 	}
 	o := p.moveOption(moves)
-	p.finish(&o, freed, func() usage { return after })
+	p.finish(&o, freed, func() trajectory { return after })
 	for v, u := range destinations {
 		o.crowds = o.crowds || sum(v.outside(), u.certainPeak()) > p.model.limit().Of(v.total)
 	}
@@ -62,7 +62,7 @@ func (p *planner) isMovable(r *replica) bool {
 }
 
 // planMoves returns moves that free enough, or as much as they can, and the usage of their destinations afterwards.
-func (p *planner) planMoves() (moves []move, freed units.Bytes, destinations map[*volume]usage) {
+func (p *planner) planMoves() (moves []move, freed units.Bytes, destinations map[*volume]trajectory) {
 	var candidates []*replica // largest first
 	for _, r := range p.dir.replicas {
 		if r.Bytes > 0 && !r.orphan && p.isMovable(r) {
@@ -83,7 +83,7 @@ func (p *planner) planMoves() (moves []move, freed units.Bytes, destinations map
 	}
 	stable.Sort(candidates, func(a, b *replica) int { return descending(a.Bytes, b.Bytes) })
 	// The ledger records the moves so far, and checks each further one against them.
-	destinations, ledger := map[*volume]usage{}, p.newLedger()
+	destinations, ledger := map[*volume]trajectory{}, p.newLedger()
 	for tries := 0; freed < p.need && len(candidates) > 0; tries++ {
 		if len(moves) >= maxMoves || tries >= maxTries || !p.proceed() { // proceed is false once the user has cancelled
 			break
@@ -148,7 +148,7 @@ func bestFit(replicas []*replica, size units.Bytes) int {
 }
 
 // describeDestinations says when the first destination of some moves fills up, if one does within the horizon.
-func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) string {
+func (p *planner) describeDestinations(moves []move, planned map[*volume]trajectory) string {
 	firstFull := func(m move) units.Millis { return p.model.firstFull(m.to.volume, planned[m.to.volume]) }
 	first := slices.MinFunc(moves, func(a, b move) int { return cmp.Compare(firstFull(a), firstFull(b)) })
 	if firstFull(first) == units.Never {
@@ -160,19 +160,19 @@ func (p *planner) describeDestinations(moves []move, planned map[*volume]usage) 
 // destination finds a log directory on another volume for a replica, and adds the replica to the volume's usage and to the ledger. It
 // prefers the same broker, then a volume that stays within the usage limit, and then the emptiest. Unless the source is down, the
 // destination must not fill up before the source would have.
-func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *permit.Ledger) *logDir {
+func (p *planner) destination(r *replica, planned map[*volume]trajectory, ledger *permit.Ledger) *logDir {
 	source, size := p.dir.volume, r.size()
-	var u usage
+	var u trajectory
 	deadline := units.Millis(-1)
 	if p.down { // any volume with room is better, so there is no deadline, and no forecast
 		// The replica also fetches the records that it has missed while it was down.
 		size = sum(size, r.missed())
-		u = slices.Repeat(usage{{low: size, mean: size, high: size}}, len(p.model.times))
+		u = slices.Repeat(trajectory{{low: size, mean: size, high: size}}, len(p.model.times))
 	} else {
 		u = p.usageOf(r, &r.partition.topic.planned)
 		deadline = p.model.firstFull(source, source.usage)
 	}
-	usageOf := func(v *volume) usage { // with the moves that are already planned
+	usageOf := func(v *volume) trajectory { // with the moves that are already planned
 		if u, ok := planned[v]; ok {
 			return u
 		}
@@ -227,7 +227,7 @@ func (p *planner) destination(r *replica, planned map[*volume]usage, ledger *per
 }
 
 // firstFull returns the earliest time at which the measured topics fill a volume, or [units.Never].
-func (m *model) firstFull(v *volume, u usage) units.Millis {
+func (m *model) firstFull(v *volume, u trajectory) units.Millis {
 	measured := *v
 	measured.unmeasured = nil // with such topics, judge would give no earliest time
 	_, full := m.judge(&measured, u)

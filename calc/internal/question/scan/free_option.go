@@ -84,7 +84,7 @@ func (p *planner) option(changes []change) (o Option, ok bool) {
 	} else if len(o.Unread) == 0 && !p.model.sawAllGroups() {
 		o.Unread = nil // unknown, unlike an empty list
 	}
-	p.finish(&o, freedBy(changes), func() usage { return p.usageWith(changes) })
+	p.finish(&o, freedBy(changes), func() trajectory { return p.usageWith(changes) })
 	return o, true
 }
 
@@ -124,7 +124,7 @@ func optionTitle(changes, changed, expired []string) string {
 }
 
 // usageWith returns the forecast for the target's volume with some changes.
-func (p *planner) usageWith(changes []change) usage {
+func (p *planner) usageWith(changes []change) trajectory {
 	after := slices.Clone(p.dir.volume.usage)
 	for _, c := range changes {
 		t := c.topic

@@ -150,7 +150,7 @@ func keysGap(names []string) gap.Gap {
 
 // undecidedKeys returns the topics before their first compaction, if the volume fills up in case none of their keys repeats.
 func (v *volume) undecidedKeys() []string {
-	if _, peak := v.peak(); peak < sum(v.replicas, v.usable) {
+	if _, peak := v.usage.peak(); peak < sum(v.replicas, v.usable) {
 		return nil
 	}
 	return v.topicsWhere(func(t *topic) bool { return t.guessesKeys })

@@ -19,7 +19,7 @@ func (m *model) timeToGrow(free units.Bytes) units.Millis {
 func (m *model) freeOn(v *volume) units.Bytes { return sum(v.usable, m.tried.freedOn(v)) }
 
 // judgeWithGrowth returns when a volume is full with the given replicas, or by disk.growth if that is sooner.
-func (m *model) judgeWithGrowth(v *volume, u usage) (Verdict, Period) {
+func (m *model) judgeWithGrowth(v *volume, u trajectory) (Verdict, Period) {
 	verdict, full := m.judgeForecast(v, u)
 	free := m.freeOn(v)
 	if u != nil {

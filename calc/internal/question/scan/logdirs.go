@@ -33,14 +33,14 @@ func (m *model) fillingIfKept(v *volume, condition func(*partition) bool) []stri
 			}
 		}
 	}
-	if _, peak := v.peak(); max(total, peak) < v.room() {
+	if _, peak := v.usage.peak(); max(total, peak) < v.room() {
 		return nil
 	}
 	return v.topicsWithPartition(condition)
 }
 
 // judge returns whether and when a volume is full, if its replicas have the usage u. It counts all that can fill it.
-func (m *model) judge(v *volume, u usage) (Verdict, Period) {
+func (m *model) judge(v *volume, u trajectory) (Verdict, Period) {
 	verdict, full := m.judgeWithGrowth(v, u)
 	if verdict == Full {
 		return verdict, full
@@ -51,7 +51,7 @@ func (m *model) judge(v *volume, u usage) (Verdict, Period) {
 }
 
 // judgeForecast returns whether and when a volume is full, if its replicas have the usage u.
-func (m *model) judgeForecast(v *volume, u usage) (Verdict, Period) {
+func (m *model) judgeForecast(v *volume, u trajectory) (Verdict, Period) {
 	room := v.room() // the space for replicas: their size today, and the free space
 	switch {
 	case v.total == 0: // the capacity is unknown
@@ -135,7 +135,7 @@ func (m *model) logDirResults() []LogDir {
 			}
 			if forecast && v.total > 0 { // without a capacity, the other data on the volume is unknown too
 				r.EarlyNotice = v.notice
-				mean, high := v.peak()
+				mean, high := v.usage.peak()
 				// The data outside the replicas is assumed to keep its size.
 				mean = sum(v.used()-v.replicas, mean)
 				high = sum(v.used()-v.replicas, high)
@@ -150,7 +150,7 @@ func (m *model) logDirResults() []LogDir {
 				r.EarlyNotice = cmp.Or(v.floodNotice, r.EarlyNotice)
 			}
 			if forecast {
-				mean, high := d.peak()
+				mean, high := d.usage.peak()
 				r.Peak = &mean
 				r.PeakHigh = &high
 				r.Series = m.series(d)

@@ -18,7 +18,7 @@ const moveUrgency = units.Day
 
 // lackedByMove returns the space that a volume lacks for a running reassignment, if its replicas have the usage u, which may be nil.
 // It counts on no replica that is to leave, because Kafka removes one only after its successor is in sync.
-func (m *model) lackedByMove(v *volume, u usage) units.Bytes {
+func (m *model) lackedByMove(v *volume, u trajectory) units.Bytes {
 	if v.total == 0 || v.moved.toReceive == 0 {
 		return 0
 	}
@@ -31,7 +31,7 @@ func (m *model) lackedByMove(v *volume, u usage) units.Bytes {
 
 // judgeOverfilled is [model.judge] for a volume that lacks space for a move. The speed of the copy is unknown, so there is no earliest
 // time. There is a latest one if the volume soon fills up without the move too.
-func (m *model) judgeOverfilled(v *volume, u usage) (Verdict, Period) {
+func (m *model) judgeOverfilled(v *volume, u trajectory) (Verdict, Period) {
 	without := slices.Clone(u)
 	if u != nil {
 		without.add(v.incoming, v.incoming[0].low, -1)

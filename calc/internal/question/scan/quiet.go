@@ -15,7 +15,7 @@ func (m *model) excuseQuiet(v *volume) {
 	if v.total == 0 {
 		return
 	}
-	_, peak := v.peak()
+	_, peak := v.usage.peak()
 	spare := v.room() - peak
 	if spare <= 0 { // it fills up anyway, and a twentieth of the free space hardly changes when
 		spare = v.usable / 20

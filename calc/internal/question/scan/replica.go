@@ -16,7 +16,7 @@ type forecaster struct {
 	model      *model
 	log        *snapshot.Log
 	config     *config
-	usage      usage
+	usage      trajectory
 	sizeSeries sizeSeries
 	spentTimes []units.Millis // memory for the times of the next [Logs.Continue]
 	shapes     map[shape]*sample
@@ -36,16 +36,16 @@ type shape struct {
 // sample is the forecast for the first log of a shape.
 type sample struct {
 	size  units.Bytes
-	usage usage
+	usage trajectory
 }
 
 func (m *model) newForecaster() *forecaster {
-	return &forecaster{model: m, usage: make(usage, len(m.times)), shapes: map[shape]*sample{}}
+	return &forecaster{model: m, usage: make(trajectory, len(m.times)), shapes: map[shape]*sample{}}
 }
 
 // usageOf returns the forecast for a replica. It is valid until the next call. A replica that is still being copied counts at its full
 // size. An orphan, or a replica of unknown throughput or storage, keeps its size.
-func (f *forecaster) usageOf(r *replica, c *config) usage {
+func (f *forecaster) usageOf(r *replica, c *config) trajectory {
 	log := r.standIn()
 	u := f.usage
 	if log == f.log && c == f.config { // another replica of the partition has the same stand-in, so its forecast is still in u

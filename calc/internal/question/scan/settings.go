@@ -14,8 +14,8 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -143,7 +143,7 @@ func (m *model) readSettings() (problems []error) {
 	return problems
 }
 
-func (m *model) limit() brief.Limit { return brief.Limit(m.in.Goals.UsageLimit()) }
+func (m *model) limit() usage.Limit { return m.in.Goals.UsageLimit() }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
 func (w *whatIfs) settingsOf(topic string) conf.Edits {

@@ -131,7 +131,7 @@ func (de *describer) figures(a *search.Attempt) *Solution {
 	r.Horizon = w.Horizon
 	r.details.odds = a.Evaluate().OddsAfter(a.Limiting.Failure)
 	r.Seeds = r.details.odds.Drawn
-	r.MaxUsagePermille = p.MaxUsage() / 10 // from hundredths of a percent
+	r.MaxUsagePermille = p.MaxUsage().Share / 10 // from hundredths of a percent
 	r.LimitBytes = a.Limit()
 	r.BinaryUnits = p.Units == format.Binary
 	r.DiskBytes = new(a.BoughtDisk())

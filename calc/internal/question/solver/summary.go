@@ -73,7 +73,7 @@ func (de *describer) noteWhatIsIncluded(r *Solution, a *search.Attempt) {
 	if de.problem.OrdersVolumes() { // the user will buy and format volumes of this size
 		r.Notes = append(r.Notes, "Disk sizes are usable space. With its defaults, ext4 keeps about 7 % of a volume for itself.")
 	}
-	if de.problem.MaxUsage() < de.problem.Usage { // the service's threshold is below the user's limit
+	if de.problem.MaxUsage() != de.problem.Usage { // the service's threshold is below the user's limit
 		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), de.problem.Service.Offer.Name))
 	}
 	// Only with record.keys does the simulated log cleaner remove records. Without it, the size does not rest on a cleaner that keeps up.

@@ -88,8 +88,8 @@ func (t *Topic) highest() measured.PerDay {
 // highestWithin returns the throughput that keeps the disks within max.disk.usage, or 0. full fills them.
 func (t *Topic) highestWithin(full measured.PerDay) measured.PerDay {
 	if t.withinLimit == nil {
-		guess := measured.PerDay(intmath.MulDiv(int64(full), int64(t.Limit), 10_000))
-		t.withinLimit = new(t.found(infer.HighestWithin(t.scenario().Input(), int64(t.Limit), guess, t.Run)))
+		guess := measured.PerDay(intmath.MulDiv(int64(full), t.Limit.Share, 10_000))
+		t.withinLimit = new(t.found(infer.HighestWithin(t.scenario().Input(), t.Limit.Share, guess, t.Run)))
 	}
 	if *t.withinLimit < full {
 		return *t.withinLimit

@@ -19,7 +19,7 @@ type Fit struct {
 	// OrBroker reports that disks which survive a lost rack are fullest after a lost broker.
 	OrBroker bool
 	Until    units.Millis // if not 0, the usage still grows after this simulated time
-	Limit    Limit        // the one that Tight exceeds
+	Limit    usage.Limit  // the one that Tight exceeds
 }
 
 // Phrase returns words such as "the data fits:".
@@ -232,7 +232,7 @@ const Month = 30 * units.Day
 // Outgrown is a disk that a growing throughput takes above the maximum usage.
 type Outgrown struct {
 	Disk     Fullest
-	Limit    Limit
+	Limit    usage.Limit
 	At, Full units.Millis // Full is 0 if the disk does not fill up within the horizon
 }
 
@@ -335,7 +335,7 @@ func (DeletesRecords) Phrase(w Words) Phrase { return w.Say("the change deletes 
 // AboveLimit is a disk of a running cluster that exceeds the maximum usage, and does not fill up.
 type AboveLimit struct {
 	Usage Usage
-	Limit Limit
+	Limit usage.Limit
 	At    units.Millis // 0 if it does so from the start
 	Until units.Millis // if not 0, the usage still grows after this simulated time
 

@@ -15,7 +15,7 @@ import (
 type Event struct {
 	Stages  usage.Stages
 	Restore *Restore // nil without a shorter retention
-	Limit   Limit
+	Limit   usage.Limit
 	// Enlarged and MaxSize are as in [Bar], if autoscaling changes the sizes of the stages.
 	Enlarged Enlargement
 	MaxSize  units.Bytes

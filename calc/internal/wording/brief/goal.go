@@ -4,7 +4,7 @@ import "github.com/partsize/partsize/calc/internal/model/usage"
 
 // Goal is the usage limit with its reason. Without a service, Ceiling is the zero value.
 type Goal struct {
-	Limit   Limit
+	Limit   usage.Limit
 	Ceiling usage.Ceiling
 }
 
@@ -17,7 +17,7 @@ func (g Goal) Phrase(w Words) Phrase {
 		reason = w.Join(", ", w.Say("%s at %d %%", acts.action(w, nil), c.Percent), proviso(c))
 	case c.Free > 0:
 		reason = w.Join(", ", w.Say("%s with less than %s free", acts.action(w, nil), c.Free), proviso(c))
-	case Limit(100*c.Advised) == g.Limit && g.Limit < usage.DefaultMaxUsage:
+	case usage.LimitAt(c.Advised) == g.Limit && g.Limit.Share < usage.DefaultMaxUsage:
 		reason = w.Say("%s alerts above that", c.Service)
 	}
 	return w.Say("the limit is %s, because %s", g.Limit, reason)

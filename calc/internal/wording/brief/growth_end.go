@@ -2,6 +2,7 @@ package brief
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -12,13 +13,13 @@ type LevelsOff struct {
 	Disk Fullest
 	Amount
 	After units.Millis
-	Above Limit // the limit that the level exceeds, or 0
+	Above usage.Limit // the limit that the level exceeds, or zero
 }
 
 // Phrase returns words such as "the fullest broker should level off at 76 % after 3 d".
 func (l LevelsOff) Phrase(w Words) Phrase {
 	level := w.Say("%s should level off at %s after %s", l.Disk, format.Share(l.Bytes, l.Size), format.Date(l.After))
-	if l.Above == 0 {
+	if l.Above.Share == 0 {
 		return level
 	}
 	return w.Say("%s, above the %s limit", level, l.Above)

@@ -71,7 +71,7 @@ func (n BrokersAfterUploads) Phrase(w Words) Phrase {
 
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
-	Limit   Limit
+	Limit   usage.Limit
 	Time    units.Millis // 0 if it is not known
 	Highest Amount       // empty unless today's data moves to other disks, and the headline has the settled level
 }

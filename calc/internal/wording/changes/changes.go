@@ -286,7 +286,7 @@ type Usage struct {
 	Dir           Dir
 	Before, After brief.Amount
 	Rises         bool        // even if the percentages are equal
-	Above         brief.Limit // that After exceeds, or 0
+	Above         usage.Limit // that After exceeds, or zero
 	Reassigned    bool        // After needs a reassignment to added brokers or volumes
 	Uncounted     int         // topics of unknown size
 }
@@ -305,7 +305,7 @@ func (u Usage) Phrase(w brief.Words) (p brief.Phrase) {
 	if u.Reassigned {
 		p = w.Say("%s after a reassignment", p)
 	}
-	if u.Above > 0 {
+	if u.Above.Share > 0 {
 		p = w.Say("%s, above the maximum of %s", p, u.Above.String())
 	}
 	if u.Uncounted > 0 {
@@ -316,7 +316,7 @@ func (u Usage) Phrase(w brief.Words) (p brief.Phrase) {
 
 // Abridged returns only the new usage, if that is above the maximum.
 func (u Usage) Abridged() brief.Part {
-	if u.Above == 0 || u.Reassigned {
+	if u.Above.Share == 0 || u.Reassigned {
 		return nil
 	}
 	if u.Uncounted > 0 {

@@ -64,7 +64,7 @@ func (o Overrun) Explain(w brief.Words) Explanation {
 type Holds struct {
 	Throughput
 	Within  measured.PerDay // keeps the disks within Limit; 0 if it is unknown
-	Limit   brief.Limit
+	Limit   usage.Limit
 	Several bool // disks
 	Lost    usage.Failure
 	Disk    *PerRate // may be nil

@@ -61,7 +61,7 @@ func (f DiskFull) Describe(w brief.Words) Description {
 type DiskTight struct {
 	Disk    SizedDisk
 	Peak    units.Bytes
-	Limit   brief.Limit
+	Limit   usage.Limit
 	Lost    bool // after a failure
 	Reserve units.Bytes
 	Reached usage.Ceiling // the threshold of a service, if the peak reaches it

@@ -119,7 +119,7 @@ func (g *Guide) rackWarning() string {
 	count := textfmt.Plural(n, "%s partition keeps several replicas in one rack, and none in another: %s.",
 		"%s partitions keep several replicas in one rack, and none in another: %s.")
 	remedy := fmt.Sprintf("Balancing restores the spread only as far as the disks stay below %s. "+
-		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(units.Bytes(g.Limit), 100*100))
+		"Balance again after any move, or add disks or brokers in the other racks.", format.Share(units.Bytes(g.Limit.Share), 100*100))
 	switch {
 	case g.ClosedRack:
 		remedy = "In a missing rack, every broker is cordoned or cannot receive replicas. Lift a cordon, or repair or add a broker there, and scan again."

@@ -26,7 +26,7 @@ func Pose(in *scenario.Scenario, q Question, meter *progress.Meter) (*Problem, e
 	read, c, err := readCluster(in, q.For)
 	p := &Problem{
 		Scenario: read, Question: q, Target: q.For, Topics: c.Description, BilledBy: c.Service.Offer, Prices: c.Prices,
-		Usage: c.MaxUsage, Survive: c.OfDisks().Survive, Typed: c.Typed, TotalStorage: in.StorageText(), Unused: c.Unused, Warnings: c.Warnings,
+		Usage: c.Usage, Survive: c.OfDisks().Survive, Typed: c.Typed, TotalStorage: in.StorageText(), Unused: c.Unused, Warnings: c.Warnings,
 	}
 	if err := errors.Join(err, q.check()); err != nil {
 		return p, err
@@ -158,9 +158,9 @@ func (p *Problem) autoscale(c *scenario.Cluster) {
 
 // applyDefaults fills in and lists the constraints that were not specified.
 func (p *Problem) applyDefaults(hasSurvive bool) {
-	if p.Usage == 0 {
-		p.Usage, p.ReservesInternal = usage.DefaultMaxUsage, true
-		p.assume("max.disk.usage", fmt.Sprintf("%d%%", p.MaxUsage()/100), "The rest of the disk is headroom, and holds the internal topics.")
+	if p.Usage.Share == 0 {
+		p.Usage.Share, p.ReservesInternal = usage.DefaultMaxUsage, true
+		p.assume("max.disk.usage", fmt.Sprintf("%d%%", p.MaxUsage().Share/100), "The rest of the disk is headroom, and holds the internal topics.")
 	}
 	if !hasSurvive {
 		p.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")

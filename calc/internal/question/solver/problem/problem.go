@@ -73,7 +73,7 @@ type Problem struct {
 	Prices         money.Prices
 
 	// The goals.
-	Usage   int64 // see [scenario.Goals]
+	Usage   usage.Limit // without the threshold of a service; see [Problem.MaxUsage]
 	Survive usage.Failure
 	// ReservesInternal lets the headroom grow to hold the internal topics. A max.disk.usage that the user sets is the headroom as it is.
 	ReservesInternal bool
