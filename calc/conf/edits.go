@@ -19,6 +19,11 @@ func (all Edits) Has(targets ...string) bool {
 	return slices.ContainsFunc(targets, func(target string) bool { return all.index(target) >= 0 })
 }
 
+// HasFor reports whether an edit for a topic has one of the keys. With an empty name, that is an edit without a topic.
+func (all Edits) HasFor(topic string, keys ...string) bool {
+	return slices.ContainsFunc(all, func(e Edit) bool { return e.Topic == topic && slices.Contains(keys, e.Key) })
+}
+
 // With returns the list with a key set to a value. An empty value removes the key.
 func (all Edits) With(target, value string) Edits {
 	switch i := all.index(target); {

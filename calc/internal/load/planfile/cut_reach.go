@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -30,7 +29,7 @@ func (d Document) SparedByCut(key string) map[string]string {
 		}
 		topics = append(topics, t)
 	}
-	return cluster.SparedByCut(conf.ReadEdit(limit[0].Key, limit[0].Value), link.Input(defaults), topics)
+	return cluster.SparedByCut(limit.Edits()[0], link.Input(defaults), topics)
 }
 
 // WithSparedRows returns the plan whose rows have the values of [Document.SparedByCut] as their own.

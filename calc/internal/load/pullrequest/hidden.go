@@ -241,7 +241,7 @@ func (d definition) hiddenChange() (changed inventory.Setting, text string) {
 // overridingKey returns the key of a setting that replaces the subject's value, or "". A broker's key replaces only a default.
 func (s subject) overridingKey(settings conf.Edits) string {
 	for _, p := range settings {
-		if s.key != "" && (p.Target() == s.key || p.Target() == s.topic+":"+s.key || subjectOf("", p.Target()) == s) {
+		if s.key != "" && (p.Key == s.key && p.Reaches(s.topic) || p.Topic == "" && subjectOf("", p.Key) == s) {
 			return p.Target()
 		}
 	}

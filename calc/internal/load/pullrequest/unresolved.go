@@ -18,13 +18,13 @@ func settingFor(p inventory.Problem) string { return names.WithTopic(p.Topic, p.
 // change. It returns the settings that apply to both sides.
 func fillUnresolved(before, after *side) conf.Edits {
 	open := slices.Concat(before.ownOpenKeys(after), after.ownOpenKeys(before))
-	filling := without(after.scenario.Input.Settings, func(p conf.Edit) bool { return !slices.Contains(open, p.Target()) })
-	common := without(after.scenario.Input.Settings, func(p conf.Edit) bool { return slices.Contains(open, p.Target()) })
+	filling := after.scenario.Input.Settings.Only(open...)
+	common := after.scenario.Input.Settings.Without(open...)
 	for _, s := range []*side{before, after} {
 		s.scenario.Input.Settings = slices.Clone(common)
 		for _, p := range s.scenario.Input.Inventory.Problems {
-			if value := cmp.Or(conf.Edits(filling).Get(settingFor(p)), conf.Edits(filling).Get(p.Key)); value != "" && !s.scenario.Input.Settings.Has(settingFor(p)) {
-				s.scenario.Input.Settings = append(s.scenario.Input.Settings, conf.ReadEdit(settingFor(p), value))
+			if value := cmp.Or(filling.Get(settingFor(p)), filling.Get(p.Key)); value != "" && !s.scenario.Input.Settings.HasFor(p.Topic, p.Key) {
+				s.scenario.Input.Settings = append(s.scenario.Input.Settings, conf.Edit{Topic: p.Topic, Key: p.Key, Value: value})
 			}
 		}
 	}

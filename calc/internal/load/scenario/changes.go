@@ -27,8 +27,7 @@ import (
 func cutFactors(settings conf.Edits) (rest conf.Edits, factors map[string]cluster.Factor) {
 	factors = map[string]cluster.Factor{}
 	for _, p := range settings {
-		name := p.Key
-		if num, den, isFactor := notation.ThroughputFactor(name, p.Value); isFactor {
+		if num, den, isFactor := notation.ThroughputFactor(p.Key, p.Value); isFactor {
 			factors[p.Topic] = cluster.Factor{Num: num, Den: den}
 		} else {
 			rest = append(rest, p)
@@ -43,11 +42,12 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 	maps.Copy(all, r.in.factors)
 	var named []string
 	for _, p := range settings {
-		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
-		if !isNamed && figureOf(p.Target()) == "topic.produce" {
+		switch {
+		case figureOf(p.Key) != "topic.produce":
+		case p.Topic == "":
 			clear(all)
-		} else if isNamed && figureOf(key) == "topic.produce" {
-			named = append(named, name)
+		default:
+			named = append(named, p.Topic)
 		}
 	}
 	maps.Copy(all, factors)
@@ -64,7 +64,7 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 	today := r.baseline.mergeAll(false).Description.Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.Has(name+":partitions") // beside listed topics, it may be a misspelling
+		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.HasFor(name, "partitions") // beside listed topics, it may be a misspelling
 		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(r.in.added, name) {
 			r.in.added = append(slices.Clip(r.in.added), name)
 		}
@@ -74,8 +74,8 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 // reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
 func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
 	for _, p := range settings {
-		if name, isLimit := strings.CutSuffix(p.Target(), ":retention.bytes"); isLimit && settings.Has(name+":partitions") {
-			topics = append(topics, name)
+		if p.Topic != "" && p.Sets(conf.RetentionBytes) && settings.HasFor(p.Topic, "partitions") {
+			topics = append(topics, p.Topic)
 		}
 	}
 	if topics == nil || s.Offer() == nil {
@@ -90,7 +90,7 @@ func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
 // rejectIncrements reports the changes such as retention=+2d. They would set two days, and so delete records.
 func (r *reader) rejectIncrements(changes conf.Edits) {
 	for _, p := range changes {
-		if notation.IsIncrement(names.WithoutTopic(KafkaKey(p.Target())), p.Value) {
+		if notation.IsIncrement(KafkaKey(p.Key), p.Value) {
 			r.in.reject(invalid(p, "is not added to today's value", "use the new total, without the plus sign"))
 		}
 	}
@@ -141,7 +141,7 @@ func commandLine(command string, files []cluster.File, settings, changes conf.Ed
 		if i == len(settings) {
 			words = append(words, "--with")
 		}
-		words = append(words, quoting.Shell(p.Target()+"="+p.Value))
+		words = append(words, quoting.Shell(p.String()))
 	}
 	return strings.Join(words, " ")
 }
@@ -152,11 +152,11 @@ const usualLoadTime = units.Hour
 // sizesAsLoads replaces the size of each new topic that has no throughput by a throughput that ends.
 func (r *reader) sizesAsLoads(changes conf.Edits) conf.Edits {
 	for i, p := range changes {
-		name, key, isNamed := p.Topic, p.Key, p.Topic != ""
-		if !isNamed || slices.Contains(loadsIn(changes), name) {
+		name := p.Topic
+		if name == "" || slices.Contains(loadsIn(changes), name) {
 			continue
 		}
-		read, _ := notation.Read(key, p.Value)
+		read, _ := notation.Read(p.Key, p.Value)
 		size, isValid := core.ParseAmount(conf.TopicSize, read.Value)
 		if read.Key != conf.TopicSize.String() || !isValid || size <= 0 {
 			continue
@@ -164,7 +164,7 @@ func (r *reader) sizesAsLoads(changes conf.Edits) conf.Edits {
 		load := slices.Clone(changes)
 		load[i] = conf.Edit{Topic: name, Key: names.Throughput, Value: "1B/s"} //text:no
 		lasts := conf.Edit{Topic: name, Key: cluster.ForKey, Value: usualLoadTime.Text()}
-		if own := valueOf(changes, lasts.Target()); own != "" {
+		if own := valueFor(changes, name, lasts.Key); own != "" {
 			lasts.Value = own
 		} else if plain := valueOf(changes, cluster.ForKey); plain != "" && loadsIn(changes) == nil {
 			lasts.Value = plain
@@ -178,7 +178,7 @@ func (r *reader) sizesAsLoads(changes conf.Edits) conf.Edits {
 			continue
 		}
 		load[i].Value = throughputOfLoad(int64(size), topics[k].Replication, lasts)
-		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.ReadEdit(name, p.Value))
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.TopicSize.ToText(p.Value).For(name))
 		return r.sizesAsLoads(load)
 	}
 	return changes
@@ -192,13 +192,13 @@ func (r *reader) rowsAsLoads(d planfile.Document, durations conf.Edits) planfile
 	for i, row := range d.Topics {
 		name, typed := row.Label(), row.Settings.Get(conf.TopicSize.String())
 		lasts := conf.Edit{Topic: name, Key: cluster.ForKey}
-		if lasts.Value = valueOf(durations, lasts.Target()); typed == "" || lasts.Value == "" || !planfile.HasToday(d) || !slices.Contains(added, name) ||
+		if lasts.Value = valueFor(durations, name, lasts.Key); typed == "" || lasts.Value == "" || !planfile.HasToday(d) || !slices.Contains(added, name) ||
 			slices.Contains(planfile.TriedLoads(d), name) {
 			continue
 		}
 		replicas := countOf(cmp.Or(resolved.Topics[i].Settings.Get(conf.ReplicationFactor.String()), d.Cluster.Get("default.replication.factor")))
 		if replicas < 1 {
-			problem := invalid(conf.Edit{Topic: name, Key: conf.TopicSize.String(), Value: typed}, "counts all replicas", "add the replication factor of the topic")
+			problem := invalid(conf.TopicSize.ToText(typed).For(name), "counts all replicas", "add the replication factor of the topic")
 			r.in.reject(problem)
 		}
 		size, isValid := core.ParseAmount(conf.TopicSize, typed)
@@ -206,7 +206,7 @@ func (r *reader) rowsAsLoads(d planfile.Document, durations conf.Edits) planfile
 			row.Settings = row.Settings.Without(conf.TopicSize.String())
 		}
 		d.Topics[i].Settings = row.Settings.With(conf.TopicProduce.String(), throughputOfLoad(int64(size), replicas, lasts))
-		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.ReadEdit(name, typed))
+		r.in.loadSizes = append(slices.Clip(r.in.loadSizes), conf.TopicSize.ToText(typed).For(name))
 	}
 	return d
 }
@@ -219,7 +219,7 @@ func throughputOfLoad(size int64, replicas int, lasts conf.Edit) string {
 }
 
 // SizeOfLoad returns the size that a new topic is loaded with, as it was typed, or "" if it has a throughput instead.
-func (c *Change) SizeOfLoad(topic string) string { return valueOf(c.loadSizes, topic) }
+func (c *Change) SizeOfLoad(topic string) string { return valueFor(c.loadSizes, topic, "topic.size") }
 
 // ReadChange reads one setting as [Scenario.With] does, and returns its value in plain notation. It is for a value that reaches its
 // question through a link, which accepts more than a command.
@@ -231,7 +231,7 @@ func ReadChange(p conf.Edit) (value string, problem *units.FieldError) {
 	if problem := rejectPlainNumber(p); problem != nil && (isStart(p) || isRestore(p)) {
 		return "", problem
 	}
-	if isHorizon(p.Target()) && !calendar.Parse(p.Value).IsZero() {
+	if p.Topic == "" && isHorizon(p.Key) && !calendar.Parse(p.Value).IsZero() {
 		return p.Value, nil
 	}
 	if isStart(p) {

@@ -51,25 +51,25 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	}
 	var options conf.Edits
 	for _, p := range s.Input.Settings {
-		_, isOption := provider.OptionOf(p.Target())
+		isOption := isAnyOption(p)
 		switch {
-		case IsGoal(p.Target()):
-		case cluster.IsBrokerKey(p.Target()):
+		case isGoal(p):
+		case isOfBrokers(p):
 			c.Typed = append(c.Typed, p)
-		case p.Target() == "for":
+		case p.Is("for"):
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
 		case s.isUnreadOption(p):
-			errs = append(errs, InputError(p.Target(), "%v", optionProblem(p)))
+			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
 		case isOption && s.Input.ServiceID == "" && s.Input.Inventory.Service == "":
 			hint := "select a service, or remove it"
-			if p.Target() == "storage" {
+			if p.Is("storage") {
 				hint = "use disk for the size of each broker's disk, or select a service"
 			}
 			errs = append(errs, Invalid(p, "applies only to a managed service", hint))
 		case isOption:
 			options = append(options, p)
-		case !notation.IsKey(p.Target()) && p.Topic == "" && notation.Nearest(p.Target()) != core.NearestKey(strings.ToLower(p.Target())):
-			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Target()))))
+		case p.Topic == "" && !notation.IsKey(p.Key) && notation.Nearest(p.Key) != core.NearestKey(strings.ToLower(p.Key)):
+			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
 		default:
 			c.Typed = append(c.Typed, p)
 		}
@@ -77,7 +77,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if c.Service.used = inventory.ServiceOptions; defaults {
 		c.Service.used, o.Defaults = 0, s.serviceDefaults(&c.Service, options)
 	}
-	m := s.mergeOrTake(without(c.Typed, func(p conf.Edit) bool { return slices.Contains(open, p.Target()) }), o)
+	m := s.mergeOrTake(without(c.Typed, func(p conf.Edit) bool { return p.Is(open...) }), o)
 	c.Service.running = s.todayOn(c.Service.Offer, nil)
 	m.Use.Parts |= c.Service.used
 	c.Notices, _ = m.Inventory.Review(m.Use) // the next line reports the problems

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 )
 
@@ -49,10 +48,10 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 // completeCreated gives a topic that a plan's scheduled change creates the settings for all topics, and the service's defaults.
 // The change itself has the counts and the throughput.
 func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
-	for _, p := range slices.Concat(without(s.Input.Settings, isTopicSetting), s.Input.forAll) {
-		_, _, known := core.SettingOf(p.Target())
-		if known && !cluster.OwnKey(p.Target()) && !keyset.Measurement.Has(p.Target()) && !p.SetsUnnamed(conf.Seed) {
-			_ = t.Set(p.Target(), p.Value) // the other topics report an invalid one
+	for _, p := range slices.Concat(without(s.Input.Settings, isForAllTopics), s.Input.forAll) {
+		_, _, known := unnamedRow(p)
+		if known && !cluster.OwnKey(p.Key) && !keyset.Measurement.Has(p.Key) && !p.Sets(conf.Seed) {
+			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
 		}
 	}
 	if offer := s.Offer(); offer != nil && hasDefaults {

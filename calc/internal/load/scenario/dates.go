@@ -77,7 +77,7 @@ func (in *Input) scannedAt() (none calendar.Day) {
 func (in *Input) typedDates() (settings conf.Edits) {
 	add := func(key string, day calendar.Day) {
 		if !day.IsZero() {
-			settings = append(settings, conf.ReadEdit(key, calendar.Text(day)))
+			settings = append(settings, conf.Edit{Key: key, Value: calendar.Text(day)})
 		}
 	}
 	if in.starts != nil {
@@ -138,7 +138,7 @@ func isHorizon(key string) bool {
 // isDatedHorizon reports whether a setting is a horizon that is meant as a date, in any spelling.
 func (r *reader) isDatedHorizon(p conf.Edit) bool {
 	mayBeDate := strings.ContainsAny(p.Value, "0123456789") && len(p.Value) >= len("1.1.27") // most values need no further test
-	return mayBeDate && isHorizon(p.Target()) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
+	return mayBeDate && p.Topic == "" && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
 }
 
 // withHorizonInDays turns the date of a horizon into the time until then.
@@ -203,11 +203,11 @@ func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 		case problem != nil:
 			problems = append(problems, problem)
 		case problems != nil: // the restore counts from the start
-		case p.Target() == cluster.InKey && days > usage.LongestFill:
+		case p.Key == cluster.InKey && days > usage.LongestFill:
 			problems = append(problems, invalid(p, "is not a date within the next 10 years", "use an earlier date"))
-		case p.Target() == cluster.RestoreKey && days <= starts:
+		case p.Key == cluster.RestoreKey && days <= starts:
 			problems = append(problems, invalid(p, fmt.Sprintf("is not after the cut, which starts on %s", c.DayAfter(starts)), "use a later date, or auto"))
-		case p.Target() == cluster.RestoreKey && days-starts > cluster.PlannedTime:
+		case p.Key == cluster.RestoreKey && days-starts > cluster.PlannedTime:
 			problems = append(problems, invalid(p, fmt.Sprintf("is over 1 year after the cut, which starts on %s", c.DayAfter(starts)), "use an earlier date, or auto"))
 		}
 	}
@@ -226,9 +226,9 @@ func (r *reader) warnOfAge() {
 	for _, p := range r.in.typedDates() {
 		switch {
 		case !calendar.Parse(p.Value).Before(c.Today) || r.in.checkDate(p) != nil:
-		case p.Target() == cluster.InKey:
+		case p.Key == cluster.InKey:
 			r.in.warn("the start of the load, %s, has passed", p.Value)
-		case p.Target() == cluster.RestoreKey:
+		case p.Key == cluster.RestoreKey:
 			r.in.warn("the day of the restore, %s, has passed", p.Value)
 		default:
 			r.in.warn("the end of the time to plan for, %s, has passed", p.Value)

@@ -30,14 +30,14 @@ func (s *Scenario) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
 	}
 	// In a link or a plan, topic.produce has always been the default of each topic.
 	isOfEach := in.Document != nil || in.link != nil || in.words.equalTopics > 0 || in.selectsOwnSettings()
-	if isOfEach && loads[0].Target() != cluster.TotalKey {
+	if isOfEach && !loads[0].Is(cluster.TotalKey) {
 		return total, s.mergeAll(false)
 	}
 	bare := *s
 	bare.Input.Settings = without(in.Settings, func(p conf.Edit) bool { return p == loads[0] })
 	merged := bare.mergeAll(false)
 	named := cluster.BesideDiskUsage(merged.Description, name)
-	if len(named.Topics) == 0 && loads[0].Target() != cluster.TotalKey || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
+	if len(named.Topics) == 0 && !loads[0].Is(cluster.TotalKey) || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
 		return total, s.mergeAll(false)
 	}
 	return loads[0], merged
@@ -51,10 +51,10 @@ func totalIn(p conf.Edit) measured.PerDay {
 	if p.Topic != "" {
 		return 0
 	}
-	if r, err := notation.Read(p.Target(), p.Value); err == nil {
+	if r, err := notation.Read(p.Key, p.Value); err == nil {
 		p = conf.Edit{Key: r.Key, Value: r.Value}
 	}
-	if !p.SetsUnnamed(conf.TopicProduce) && p.Target() != cluster.TotalKey {
+	if !p.SetsUnnamed(conf.TopicProduce) && !p.Is(cluster.TotalKey) {
 		return 0
 	}
 	rate, err := cluster.ParseTotal(p.Value)
@@ -69,7 +69,7 @@ func (u diskUsage) asTotal() conf.Edit { return conf.Edit{Key: cluster.TotalKey,
 
 // nameTotal gives the total that key. Without a remainder, it describes no topic of its own.
 func (in *Input) nameTotal() {
-	if in.used.total.Target() == "" {
+	if in.used.total.Key == "" {
 		return
 	}
 	in.Settings = replaced(in.Settings, in.used.total, in.used.asTotal())
@@ -88,7 +88,7 @@ func replaced(settings conf.Edits, old, now conf.Edit) conf.Edits {
 
 // changesTotal reports whether a setting of a change gives the total of the account another value.
 func (in *Input) changesTotal(p conf.Edit) bool {
-	return in.used.Account.Total > 0 && (p.Target() == cluster.TotalKey || !in.selectsOwnSettings()) && totalIn(p) > 0
+	return in.used.Account.Total > 0 && (p.Is(cluster.TotalKey) || !in.selectsOwnSettings()) && totalIn(p) > 0
 }
 
 // factorOf returns the multiple of one throughput that another is.

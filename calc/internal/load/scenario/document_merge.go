@@ -28,15 +28,15 @@ func (s *Scenario) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.
 		}
 	}
 	for _, p := range settings {
-		topic, key, isNamed := p.Topic, p.Key, p.Topic != ""
-		count, counts := countOf(p.Value), edits.Counts[topic]
+		count, counts := countOf(p.Value), edits.Counts[p.Topic]
+		changesCount := count > 0 && p.Topic != "" && today[p.Topic].Get(p.Key) != ""
 		switch {
-		case count > 0 && p.Target() == "log.dirs" && count <= cluster.MaxCountedDirs:
+		case count > 0 && p.Is("log.dirs") && count <= cluster.MaxCountedDirs:
 			edits.Dirs = count
-		case count > 0 && isNamed && today[topic].Get(key) != "" && key == "partitions":
-			edits.Counts[topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
-		case count > 0 && isNamed && today[topic].Get(key) != "" && key == "replication.factor":
-			edits.Counts[topic] = cluster.Counts{Partitions: counts.Partitions, Replication: count}
+		case changesCount && p.Sets(conf.Partitions):
+			edits.Counts[p.Topic] = cluster.Counts{Partitions: count, Replication: counts.Replication}
+		case changesCount && p.Sets(conf.ReplicationFactor):
+			edits.Counts[p.Topic] = cluster.Counts{Partitions: counts.Partitions, Replication: count}
 		default:
 			rest = append(rest, p)
 		}
@@ -82,7 +82,7 @@ func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	}
 	for _, t := range d.Topics {
 		isRow := slices.ContainsFunc(s.Input.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !s.Input.arguments.Has(t.Name+":"+key) {
+		if !isRow && cluster.IsUserTopic(&t) && !s.Input.arguments.HasFor(t.Name, key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}

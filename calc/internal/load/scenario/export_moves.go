@@ -115,9 +115,12 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.E
 		n, _ := strconv.Atoi(text) // 0 if it is not set
 		return n
 	}
-	today := s.Today(name)
+	today, ownStated := s.Today(name), ""
+	if name != "" {
+		ownStated = valueFor(stated, name, key)
+	}
 	if own := count(today.Overrides.Get(key)); own > 0 {
-		return MinInSync{Value: max(own, count(valueOf(stated, name+":"+key)))}
+		return MinInSync{Value: max(own, count(ownStated))}
 	}
 	inherited := max(count(valueOf(stated, key)), 1)
 	for _, setting := range s.Input.Inventory.Broker {
@@ -131,7 +134,7 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.E
 	if c := cluster.Observed(s.Input.Inventory); c != nil { // a manifest's value hides the inherited one above
 		inherited = max(inherited, count(c.TopicDefaults[key]))
 	}
-	if own := count(valueOf(stated, name+":"+key)); own > inherited || !today.Complete {
+	if own := count(ownStated); own > inherited || !today.Complete {
 		return MinInSync{Value: own}
 	}
 	return MinInSync{Value: inherited, Inherited: true}

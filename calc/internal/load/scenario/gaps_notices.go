@@ -106,7 +106,7 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
 		row, _, _ := core.SettingOf(names.WithoutTopic(key))
-		return s.Input.Settings.Has(key, row.Key, n.Subject+":"+key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		return s.Input.Settings.Has(key, row.Key, names.WithTopic(n.Subject, key)) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
@@ -114,7 +114,7 @@ func (s *Scenario) openKeys(n inventory.Notice) []string {
 func (s *Scenario) isSetForEachRow(file, key string) bool {
 	return s.Given(key) != nil && !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !s.Input.Settings.Has(t.Name+":"+key)
+		return t.File == file && value == "" && !s.Input.Settings.HasFor(t.Name, key)
 	})
 }
 

@@ -29,12 +29,12 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	}
 	used := map[string]bool{}
 	for _, p := range s.Input.Settings {
-		name, key, scoped := p.Topic, p.Key, p.Topic != ""
+		key := p.Key
 		if row, _, known := core.SettingOf(key); !known || isLimited(offer, row.Key) {
 			continue
 		}
 		for i := 0; i < len(o.Description.Topics) && !used[key]; i++ {
-			if scoped && o.Description.Topics[i].Name != name || o.Selected >= 0 && i != o.Selected {
+			if !p.Reaches(o.Description.Topics[i].Name) || o.Selected >= 0 && i != o.Selected {
 				continue
 			}
 			if topic := resolve(i); topic == nil || !isIdle(topic, offer, key) {
@@ -55,7 +55,7 @@ func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
 		return in
 	}
 	for _, p := range slices.Concat(o.Description.Settings, t.Settings, s.Input.Settings) {
-		if p.SetsUnnamed(conf.Role) || p.Target() == t.Name+":role" {
+		if p.Sets(conf.Role) && p.Reaches(t.Name) {
 			_ = in.Set("role", p.Value) // core.NewScenario reports an invalid one
 		}
 	}

@@ -135,22 +135,24 @@ func (in *Input) readFiles() {
 
 // dropReplacedSettings keeps the last value of each key, under Kafka's name for it.
 func (in *Input) dropReplacedSettings() {
-	all, last := in.Settings, make(map[string]int, len(in.Settings))
-	for i, p := range all {
-		key := KafkaKey(p.Target())
-		if k, repeated := last[key]; repeated && all[k].Value != p.Value && IsStorageKey(key) && key != cluster.RemoveBrokerKey {
-			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf("%s is specified more than once; using %s, not %s", key, p.Value, all[k].Value))
+	all, last := slices.Clone(in.Settings), make(map[target]int, len(in.Settings))
+	for i := range all {
+		all[i] = withKafkaKey(all[i])
+		p := all[i]
+		if k, repeated := last[targetOf(p)]; repeated && all[k].Value != p.Value && IsStorageKey(p.Key) && !p.Is(cluster.RemoveBrokerKey) {
+			in.Warnings = append(slices.Clip(in.Warnings), fmt.Sprintf("%s is specified more than once; using %s, not %s", p.Target(), p.Value, all[k].Value))
 		}
-		last[key] = i
+		last[targetOf(p)] = i
 	}
 	in.Settings = nil
 	for i, p := range all {
-		if key := KafkaKey(p.Target()); key == "" {
+		switch {
+		case p.Is(""):
 			in.Problems = append(slices.Clip(in.Problems), &units.FieldError{Value: "=" + p.Value, Problem: "missing key", Hint: "write settings as key=value, such as retention.ms=7d"})
-		} else if key == cluster.AddDirKey {
+		case p.Is(cluster.AddDirKey):
 			in.AddDir = cmp.Or(p.Value, " ") // an empty value is invalid
-		} else if last[key] == i {
-			in.Settings = append(in.Settings, conf.ReadEdit(key, p.Value))
+		case last[targetOf(p)] == i:
+			in.Settings = append(in.Settings, p)
 		}
 	}
 }

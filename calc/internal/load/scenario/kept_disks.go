@@ -84,7 +84,7 @@ func (s *Scenario) withOneDirCount(before *Scenario) conf.Edits {
 	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
 		return all
 	}
-	return all.Without(unchanged[0].Target())
+	return all.Without(unchanged[0].Key)
 }
 
 // addsFileWithSizes reports whether a file of the change has disk sizes, as a manifest does.

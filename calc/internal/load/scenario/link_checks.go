@@ -39,7 +39,7 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 	if len(l.topics) == 1 {
 		// A verdict need not name a lone topic. Its placement still needs the name, whose hash orders its replicas on a broker.
 		lone := &r.Topics[0]
-		if lone.Name != "" && lone.Name != lone.Config.Get("topic.name") {
+		if lone.Name != "" && lone.Name != lone.Config.Text(conf.TopicName) {
 			_ = lone.Config.Set("topic.name", lone.Name) // the merge reports an invalid one
 		}
 		delete(names, lone.Name)
@@ -78,7 +78,7 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	}
 	own, shared := link.SplitSettings(l.settings)
 	if !link.Input(own).HasThroughput() && main.Input.HasThroughput() { // it is inferred from the size
-		own = own.Without(keyset.Measurement...).With("topic.produce", main.Input.Get("topic.produce"))
+		own = own.Without(keyset.Measurement...).With("topic.produce", main.Input.Text(conf.TopicProduce))
 	}
 	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {
@@ -103,7 +103,7 @@ func (c *MetadataCheck) assumedOfLink() (all []core.Assumption) {
 		all = append(all, core.Assumption{Key: "remote.storage.enable", Value: "true", Why: "This topic is not tiered. It is checked as if it were."})
 	}
 	if i := slices.IndexFunc(c.Topics, func(t core.TopicInput) bool { return slices.Contains(c.Unmeasured, t.Name) }); i >= 0 {
-		all = append(all, core.Assumption{Key: link.MoreTopics + ":produce", Value: c.Topics[i].Input.Get("produce"), Why: textfmt.Count(len(c.Unmeasured),
+		all = append(all, core.Assumption{Key: link.MoreTopics + ":produce", Value: c.Topics[i].Input.Text(conf.Produce), Why: textfmt.Count(len(c.Unmeasured),
 			"topic has no throughput, and is checked with this topic's throughput per partition.",
 			"topics have no throughput, and are checked with this topic's throughput per partition.")})
 	}

@@ -22,7 +22,7 @@ import (
 // setsSize reports whether some settings contain a measured size.
 func setsSize(settings conf.Edits) bool {
 	return slices.ContainsFunc(settings, func(p conf.Edit) bool {
-		return keyset.Measurement.Has(p.Key) || p.Target() == UsedKey
+		return keyset.Measurement.Has(p.Key) || p.Is(UsedKey)
 	})
 }
 

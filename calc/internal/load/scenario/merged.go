@@ -28,7 +28,7 @@ func (s *Scenario) inputOfAll(oneTopic bool) (cluster.Input, cluster.Options) {
 	if !oneTopic || !s.Input.KafkaDefaults {
 		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
 	}
-	return s.inputOf(without(s.Input.Settings, func(p conf.Edit) bool { return isServiceOption(p.Target()) }), o)
+	return s.inputOf(without(s.Input.Settings, isServiceOption), o)
 }
 
 // mergeOrTake is [Scenario.merge] for settings without the goals. It takes the result of [Scenario.mergeAll] if that has the same arguments.

@@ -11,8 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/link"
 )
 
-const metadataScope = core.MetadataTopicName + ":"
-
 // MetadataSettings returns the configs that the user has specified for __remote_log_metadata, without its name.
 func (s *Scenario) MetadataSettings() (own conf.Edits) {
 	for _, p := range s.Input.Settings {
@@ -42,5 +40,5 @@ func (s *Scenario) hasMetadataProperty() bool {
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.
 func WithoutMetadataSettings(in *Input) {
-	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p conf.Edit) bool { return strings.HasPrefix(p.Target(), metadataScope) })
+	in.Settings = slices.DeleteFunc(slices.Clone(in.Settings), func(p conf.Edit) bool { return p.Topic == core.MetadataTopicName })
 }

@@ -6,11 +6,9 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // This file creates topics from the names in settings such as orders:throughput=5MB/s.
@@ -44,7 +42,7 @@ func (r *reader) createNamedTopics(settings conf.Edits) {
 		return slices.Contains(r.in.Topics, name) || cluster.ResemblesInternal(name)
 	})
 	existing := without(topicNames, func(name string) bool { // the merge creates the others after the log directory is added
-		return settings.Has(cluster.AddDirKey) && settings.Has(name+":partitions")
+		return settings.Has(cluster.AddDirKey) && settings.HasFor(name, "partitions")
 	})
 	if len(existing) == 0 {
 		return
@@ -82,7 +80,7 @@ func (t *typedTopics) addUnnamed(settings conf.Edits, topicNames []string, isCha
 	}
 	left := overriddenByAll(settings, topicNames)
 	hasFigure := func(figure string) bool {
-		return slices.ContainsFunc(left, func(p conf.Edit) bool { return figureOf(p.Target()) == figure })
+		return slices.ContainsFunc(left, func(p conf.Edit) bool { return figureOf(p.Key) == figure })
 	}
 	switch {
 	case hasFigure("topic.produce"), hasFigure("topic.size"):
@@ -96,10 +94,9 @@ func (t *typedTopics) addUnnamed(settings conf.Edits, topicNames []string, isCha
 
 // namesIn returns the valid topic names that some settings start with.
 func namesIn(settings conf.Edits) (topicNames []string) {
-	seen := map[string]bool{"was": true} // was:key=value is the state before a change
+	seen := map[string]bool{earlier: true}
 	for _, p := range settings {
-		name, _, isNamed := p.Topic, p.Key, p.Topic != ""
-		if isNamed && !seen[name] && !IsDirSize(p.Target()) && core.CheckTopicName(name) == nil {
+		if name := p.Topic; name != "" && !seen[name] && !resizesDir(p) && core.CheckTopicName(name) == nil {
 			seen[name] = true
 			topicNames = append(topicNames, name)
 		}
@@ -109,7 +106,7 @@ func namesIn(settings conf.Edits) (topicNames []string) {
 
 // defaultsFirst moves the settings for one topic behind the others, so that they win wherever they were typed.
 func defaultsFirst(settings conf.Edits) conf.Edits {
-	isNamed := func(p conf.Edit) bool { return names.HasTopic(strings.TrimPrefix(p.Target(), "was:")) }
+	isNamed := func(p conf.Edit) bool { return p.Topic != "" && p.Topic != earlier }
 	return append(without(settings, isNamed), without(settings, func(p conf.Edit) bool { return !isNamed(p) })...)
 }
 
@@ -121,8 +118,8 @@ func givenTo(settings conf.Edits, isMeant func(conf.Edit) bool, topics ...string
 			continue
 		}
 		for _, topic := range topics {
-			if key := topic + ":" + p.Target(); !settings.Has(key) {
-				named = append(named, conf.ReadEdit(key, p.Value))
+			if topic == "" || !settings.HasFor(topic, p.Key) {
+				named = append(named, p.For(topic))
 			}
 		}
 	}
@@ -157,7 +154,7 @@ func (s *Scenario) WithNewTopics() *Scenario {
 		return s.Edited(func(in *Input) { in.createdLater = names })
 	}
 	hasData := s.Input.Series != nil || slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool {
-		return notation.IsLoad(p) || strings.HasSuffix(p.Target(), "retention.bytes")
+		return notation.IsLoad(p) || strings.HasSuffix(p.Key, "retention.bytes")
 	})
 	if !s.Input.typedTopics.hasUnnamed || s.Input.typedTopics.inferredFrom != nil || hasData || s.Input.AddDir != "" || s.Given("survive", "placement") != nil {
 		return s
@@ -185,7 +182,7 @@ func (s *Scenario) WithoutInferredTopic() *Scenario {
 		in.Topics = without(in.Topics, func(name string) bool { return name == cluster.DefaultTopic })
 		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = false, nil
 		for _, p := range s.Input.typedTopics.inferredFrom {
-			in.warn("%s applies to no exported topic, because each has its own value", p.Target())
+			in.warn("%s applies to no exported topic, because each has its own value", p.Key)
 		}
 	})
 }
@@ -197,7 +194,7 @@ func (s *Scenario) withTypedRetention() *Scenario {
 	if typed.names == nil || typed.hasUnnamed || slices.Contains(s.Input.Topics, cluster.DefaultTopic) {
 		return s
 	}
-	left := without(overriddenByAll(s.Input.Settings, s.Input.Topics), func(p conf.Edit) bool { return !isRetention(figureOf(p.Target())) })
+	left := without(overriddenByAll(s.Input.Settings, s.Input.Topics), func(p conf.Edit) bool { return !isRetention(figureOf(p.Key)) })
 	if len(left) == 0 {
 		return s
 	}
@@ -206,8 +203,6 @@ func (s *Scenario) withTypedRetention() *Scenario {
 		in.typedTopics.hasUnnamed, in.typedTopics.inferredFrom = true, left
 	})
 }
-
-func isTopicSetting(p conf.Edit) bool { return link.IsTopicSetting(p.Target()) }
 
 // mayDescribeNewTopic reports whether the brokers' settings may be those of a new topic, beside some that files only measure. A setting with
 // the name of one of those is about that topic, and a change is about all of them unless the new one has a load.

@@ -38,10 +38,10 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	forAll := without(s.Input.forAll, func(p conf.Edit) bool { return isOther(p) || HasValue(s.Input.comparison.scenario.Input.forAll, p) })
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.Input.changes, s.SettingsSince(s.Input.comparison.scenario)), isOther) {
-		if key := p.Key; key == p.Target() {
+		if p.Topic == "" {
 			forAll = append(forAll, p)
-		} else if !slices.Contains(s.Input.forAll, conf.ReadEdit(key, p.Value)) {
-			hasOwn[p.Target()[:len(p.Target())-len(key)-1]] = true
+		} else if !slices.Contains(s.Input.forAll, p.For("")) {
+			hasOwn[p.Topic] = true
 		}
 	}
 	if len(hasOwn) > 0 { // beside a topic's own value, a repeated one for all topics names no further topic
@@ -76,7 +76,7 @@ func reachesTopic(p conf.Edit, t cluster.TopicChange, target string) bool {
 		return err == nil && t.Produce == rate
 	}
 	timeKey, sizeKey := t.Log.LocalRetentionKeys()
-	return (p.Target() == timeKey || p.Target() == sizeKey) && t.Input().Get(p.Target()) == p.Value
+	return p.Is(timeKey, sizeKey) && t.Input().Get(p.Key) == p.Value
 }
 
 // changesValue reports whether a change gives an existing topic another value of those that a question solves for. Of a tiered topic,

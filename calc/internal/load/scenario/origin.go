@@ -60,7 +60,7 @@ func (t StatedTopic) Origin(key string) Origin {
 
 // IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
 func (t StatedTopic) IsPastedDefault(p conf.Edit) bool {
-	row, _, _ := core.SettingOf(p.Target())
+	row, _, _ := unnamedRow(p)
 	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
@@ -80,7 +80,7 @@ func (t StatedTopic) lists(list, key string) bool {
 // With returns the topic's own settings that have one of some origins.
 func (t StatedTopic) With(origins ...Origin) conf.Edits {
 	return without(t.Settings.Edits(), func(p conf.Edit) bool {
-		return !link.IsTopicSetting(p.Target()) || !slices.Contains(origins, t.Origin(p.Target()))
+		return !isForAllTopics(p) || !slices.Contains(origins, t.Origin(p.Key))
 	})
 }
 
@@ -119,7 +119,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		corrected = s.base.SettingsSince(s)
 	}
 	isUnchanged := func(today Today, p conf.Edit) bool {
-		return HasValue(today.Brokers, p) && !corrected.Has(p.Target())
+		return HasValue(today.Brokers, p) && !corrected.HasFor(p.Topic, p.Key)
 	}
 	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
@@ -155,7 +155,7 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	return s.Edited(func(in *Input) {
 		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
 		if len(own) == 1 || len(own) > 1 && s.Input.Document != nil { // settings without a name must not reach the cluster's other topics
-			in.Settings = givenTo(in.Settings, isTopicSetting, own...)
+			in.Settings = givenTo(in.Settings, isForAllTopics, own...)
 		}
 	})
 }
@@ -163,7 +163,7 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
 // that exist, even if a plan has fewer.
 func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
-	if count != nil && len(s.Input.Settings.Only(key, t.Name+":"+key)) == 0 {
+	if count != nil && !s.Input.Settings.Has(key) && !s.Input.Settings.HasFor(t.Name, key) {
 		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
 	}
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
@@ -28,25 +27,25 @@ func isRetention(figure string) bool { return figure == "retention.ms" || figure
 
 // overriddenByAll returns the settings without a name that the settings of each of some topics override.
 func overriddenByAll(settings conf.Edits, topics []string) (left conf.Edits) {
-	own := map[string]conf.Edit{} // by TOPIC:figure
+	own := map[target]conf.Edit{} // by topic and figure
 	for _, p := range settings {
-		if name, key, isNamed := p.Topic, p.Key, p.Topic != ""; isNamed {
-			own[name+":"+figureOf(key)] = conf.ReadEdit(key, p.Value)
+		if p.Topic != "" {
+			own[target{p.Topic, figureOf(p.Key)}] = p.For("")
 		}
 	}
 	if len(own) == 0 || len(topics) == 0 {
 		return nil
 	}
 	for i, p := range settings {
-		figure := figureOf(p.Target())
-		if figure == "" || cluster.IsBrokerKey(figure) || settings[i+1:].Has(p.Target()) {
+		figure := figureOf(p.Key)
+		if p.Topic != "" || figure == "" || cluster.IsBrokerKey(figure) || settings[i+1:].Has(p.Key) {
 			continue
 		}
 		reaches := func(topic string) bool {
-			if policy, has := own[topic+":cleanup.policy"]; has && isRetention(figure) && !deletes(policy.Value) && deletes(valueOf(settings, "cleanup.policy")) {
+			if policy, has := own[target{topic, "cleanup.policy"}]; has && isRetention(figure) && !deletes(policy.Value) && deletes(valueOf(settings, "cleanup.policy")) {
 				return false
 			}
-			other, has := own[topic+":"+figure]
+			other, has := own[target{topic, figure}]
 			return !has || !replaces(other, p)
 		}
 		if !slices.ContainsFunc(topics, reaches) {
@@ -63,14 +62,14 @@ func deletes(policy string) bool {
 
 // replaces reports whether a topic's own setting takes the place of a shared one for the same figure.
 func replaces(own, shared conf.Edit) bool {
-	figure := figureOf(shared.Target())
-	if figure == "topic.produce" || figure == "topic.size" || shared.SetsUnnamed(conf.Partitions) && own.Target() == shared.Target() {
+	figure := figureOf(shared.Key)
+	if figure == "topic.produce" || figure == "topic.size" || shared.SetsUnnamed(conf.Partitions) && own.Key == shared.Key {
 		return true // even an equal quantity is that of another topic
 	}
-	if otherScopes[own.Target()] != otherScopes[shared.Target()] {
+	if otherScopes[own.Key] != otherScopes[shared.Key] {
 		return true
 	}
-	row, _, _ := core.SettingOf(shared.Target())
+	row, _, _ := core.SettingOf(shared.Key)
 	alone, _ := core.InputOf(conf.Edits{shared}).KafkaValue(row.Key)
 	both, _ := core.InputOf(conf.Edits{shared, own}).KafkaValue(row.Key) // a broker's key does not override a topic config
 	return alone != both
@@ -80,14 +79,14 @@ func replaces(own, shared conf.Edit) bool {
 func (s *Scenario) Overridden(o Omissions) (keys []string) {
 	var topics []string
 	unreached := without(s.Input.Settings, func(p conf.Edit) bool { // of the broker configs that topics inherit
-		_, synonym, _ := core.SettingOf(p.Target())
+		_, synonym, _ := unnamedRow(p)
 		return synonym == nil
 	})
 	for _, t := range withCreated(o.Description) {
 		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
 			unreached = without(unreached, func(p conf.Edit) bool {
-				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Target())
+				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Key)
 				return !shadowed
 			})
 		}
@@ -97,11 +96,11 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 		left = append(left, without(unreached, func(p conf.Edit) bool { return slices.Contains(left, p) })...)
 	}
 	if o.Selected >= 0 {
-		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p conf.Edit) bool { return !s.Input.isOfSelected(p.Target()) })...)
+		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p conf.Edit) bool { return !s.Input.isOfSelected(p.Key) })...)
 	}
 	for _, p := range left {
 		if !slices.Contains(s.Input.arguments, p) { // the rows of a plan repeat it
-			keys = append(keys, p.Target())
+			keys = append(keys, p.Key)
 		}
 	}
 	return keys
@@ -116,7 +115,7 @@ func shadowOf(in core.Input, brokerKey string) (by conf.Edit, shadowed bool) {
 	}
 	for _, key := range keys[:slices.Index(keys, brokerKey)] {
 		if value, given := in.Given(key); given && value != in.Get(brokerKey) {
-			return conf.ReadEdit(key, value), true
+			return conf.Edit{Key: key, Value: value}, true
 		}
 	}
 	return by, false
@@ -163,7 +162,7 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 			continue
 		}
 		o, isOverridden := s.overrideOf(p)
-		if isOverridden && !changes.Has(o.By, names.WithTopic(p.Topic, o.By)) { // otherwise that key makes the change
+		if isOverridden && !changes.Has(o.By) && !changes.HasFor(p.Topic, o.By) { // otherwise that key makes the change
 			all = append(all, o)
 		}
 	}
@@ -174,7 +173,7 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 func (s *Scenario) overrideOf(p conf.Edit) (o Override, isOverridden bool) {
 	topic, key := p.Topic, p.Key
 	row, _, _ := core.SettingOf(key)
-	value, _ := core.InputOf(conf.Edits{conf.ReadEdit(key, p.Value)}).KafkaValue(row.Key)
+	value, _ := core.InputOf(conf.Edits{p.For("")}).KafkaValue(row.Key)
 	if ms, err := units.ParseMillis(value); err == nil && row.Kind == core.KindDuration {
 		value = ms.Text()
 	}
@@ -189,7 +188,7 @@ func (s *Scenario) overrideOf(p conf.Edit) (o Override, isOverridden bool) {
 		if !shadowed {
 			return Override{}, false
 		}
-		o.Changed, o.By = p.Target(), cmp.Or(o.By, by.Target())
+		o.Changed, o.By = p.Target(), cmp.Or(o.By, by.Key)
 		o.Deletes = o.Deletes || effect.OfSettings(in, instead).Deletes()
 	}
 	if s.Given(o.By) != nil {

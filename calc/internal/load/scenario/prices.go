@@ -18,26 +18,26 @@ import (
 // setPrice parses disk.price or broker.price.
 func (g *Goals) setPrice(p conf.Edit) *units.FieldError {
 	field, most, hint := &g.Prices.PerGiB, int64(1000), "use a number above 0 and up to 1000, such as 0.08 or 0.08USD"
-	if p.Target() == goal.BrokerPrice {
+	if p.Key == goal.BrokerPrice {
 		field, most, hint = &g.Prices.PerBroker, 1_000_000_000, "use the monthly price of one broker, such as 400 or 400USD"
 	}
 	amount, isHourly := strings.CutSuffix(p.Value, figure.PerHour)
 	amount, isPerTiB := strings.CutSuffix(amount, figure.PerTiB)
 	number, currency := figure.CutCurrency(amount)
-	if currency.Differs(figure.Dollars) && p.Target() == goal.Price { // a GiB costs thousands of VND
+	if currency.Differs(figure.Dollars) && p.Key == goal.Price { // a GiB costs thousands of VND
 		most, hint = 100_000, "use a number above 0 and up to 100,000"
 	}
 	price, err := units.ParseScaled(number, money.Scale, false)
-	if p.Target() == goal.Price {
+	if p.Key == goal.Price {
 		if g.Prices.PerTiB = 0; isPerTiB {
 			const millionth, gibPerTiB = money.Scale / 1_000_000, int64(units.TiB / units.GiB)
 			g.Prices.PerTiB, price = price, (price/gibPerTiB+millionth/2)/millionth*millionth
 		}
 	}
-	if err != nil || price == 0 || isPerTiB && p.Target() != goal.Price || price > most*money.Scale || isHourly && p.Target() != goal.BrokerPrice {
+	if err != nil || price == 0 || isPerTiB && p.Key != goal.Price || price > most*money.Scale || isHourly && p.Key != goal.BrokerPrice {
 		return invalid(p, "is not a valid price", hint)
 	}
-	if p.Target() == goal.BrokerPrice {
+	if p.Key == goal.BrokerPrice {
 		g.Prices.Hourly = 0
 	}
 	if isHourly {
@@ -69,9 +69,9 @@ func (s *Scenario) checkPrices() {
 
 // rejectOtherCurrency refuses a change whose price cannot be compared with today's.
 func (r *reader) rejectOtherCurrency(settings conf.Edits) {
-	problem := secondCurrency(r.in.Settings, settings)
-	if problem != nil && settings.Has(firstCurrency(r.in.Settings).Target()) { // otherwise the changed scenario has both prices
-		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(firstCurrency(r.in.Settings).Value).Name)
+	problem, today := secondCurrency(r.in.Settings, settings), firstCurrency(r.in.Settings)
+	if problem != nil && settings.HasFor(today.Topic, today.Key) { // otherwise the changed scenario has both prices
+		problem.Problem = fmt.Sprintf("is in %s, but today's price is in %s", figure.CurrencyOf(problem.Value).Name, figure.CurrencyOf(today.Value).Name)
 		r.in.reject(problem)
 	}
 }

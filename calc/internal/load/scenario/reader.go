@@ -2,12 +2,9 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // reader turns what a user has written into an [Input]. An edit of that input needs none.
@@ -67,7 +64,7 @@ func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.replacedBy(settings)), settings...), s.Input.Inventory.Service)
 	r.in.changes = settings
 	if r.in.Document != nil && r.in.link != nil {
-		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isTopicSetting(p) }))
+		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isForAllTopics(p) }))
 	}
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && r.in.Read != nil {
 		r.addFiles(files)
@@ -117,27 +114,37 @@ func (r *reader) addFiles(files []cluster.File) {
 	}
 }
 
-// anyScope gives the same name to a topic's figure and to that of its partitions.
-var anyScope = strings.NewReplacer("topic.produce", "produce", "topic.size", "partition.size")
+// inAnyScope returns the same target for a topic's figure and for that of its partitions.
+func inAnyScope(p conf.Edit) target {
+	switch p = withKafkaKey(p); {
+	case p.Sets(conf.TopicProduce):
+		p.Key = conf.Produce.String()
+	case p.Sets(conf.TopicSize):
+		p.Key = conf.PartitionSize.String()
+	}
+	return targetOf(p)
+}
 
 // replacedBy returns a function that reports whether some new settings replace an old one.
 func (s *Scenario) replacedBy(settings conf.Edits) func(old conf.Edit) bool {
-	keys, ofAllRows := map[string]bool{}, map[string]bool{}
+	keys, ofAllRows := map[target]bool{}, map[string]bool{}
 	for _, p := range settings {
-		key := anyScope.Replace(KafkaKey(p.Target()))
-		keys[key] = true
+		set := inAnyScope(p)
+		if keys[set] = true; p.Topic != "" {
+			continue
+		}
 		if s.Input.link == nil {
-			keys[s.Input.Selected+":"+key] = true
+			keys[target{s.Input.Selected, set.key}] = true
 		}
 		if len(s.Input.Topics) == 1 && s.Input.typedTopics.names != nil { // it needs no selection
-			keys[s.Input.Topics[0]+":"+key] = true
+			keys[target{s.Input.Topics[0], set.key}] = true
 		}
-		if s.Input.Document != nil && link.IsTopicSetting(p.Target()) {
-			ofAllRows[key] = true
+		if s.Input.Document != nil && isForAllTopics(p) {
+			ofAllRows[set.key] = true
 		}
 	}
 	return func(old conf.Edit) bool {
-		key := anyScope.Replace(KafkaKey(old.Target()))
-		return keys[key] || ofAllRows[names.WithoutTopic(key)]
+		set := inAnyScope(old)
+		return keys[set] || ofAllRows[set.key]
 	}
 }

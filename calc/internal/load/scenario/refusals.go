@@ -86,7 +86,7 @@ func (r *reader) withoutEndOfLongerRetention(changes conf.Edits) conf.Edits {
 	if lasts, problem := ReadDuration(changes[i]); problem == nil {
 		after = lasts.Text()
 	}
-	hint := fmt.Sprintf("use '%ssteps=%s %s=%s', which deletes the older records then", names.TopicPrefix(raised.Target()), after, raised.Key, old.Text())
+	hint := fmt.Sprintf("use '%s=%s %s=%s', which deletes the older records then", names.WithTopic(raised.Topic, "steps"), after, raised.Key, old.Text())
 	r.in.reject(invalid(changes[i], "does not end a longer retention", hint))
 	return without(changes, func(p conf.Edit) bool { return isEnd(p) || isStart(p) })
 }
@@ -118,7 +118,7 @@ func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.M
 			case now >= 0 && (kept < 0 || now < kept):
 				return raised, 0, false
 			case kept >= 0 && now != kept && kept > old: // the step must not cut any topic below today's time
-				raised, old, isLonger = conf.ReadEdit(names.TopicPrefix(p.Target())+r.Key, r.Value), kept, true
+				raised, old, isLonger = conf.Edit{Topic: p.Topic, Key: r.Key, Value: r.Value}, kept, true
 			}
 		}
 	}

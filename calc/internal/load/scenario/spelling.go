@@ -8,7 +8,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -27,12 +26,13 @@ type Ambiguity struct {
 	read conf.Edit // the setting that a typed value has become
 }
 
-// noteAmbiguity records a typed setting if its reading has another meaning. topic is "TOPIC:" or "".
-func (r *reader) noteAmbiguity(typed conf.Edit, topic string, reading notation.Reading, doubt string) {
+// noteAmbiguity records a typed setting if its reading has another meaning.
+func (r *reader) noteAmbiguity(typed conf.Edit, reading notation.Reading, doubt string) {
 	if other := reading.OtherMeaning(); other.Key != "" {
 		r.in.words.ambiguous = append(slices.Clip(r.in.words.ambiguous), Ambiguity{
 			Text: textfmt.Shown(typed.Target()) + "=" + textfmt.Shown(typed.Value), Doubt: doubt,
-			Other: conf.Edits{conf.ReadEdit(topic+other.Key, other.Value)}, read: conf.ReadEdit(topic+reading.Key, reading.Value),
+			Other: conf.Edits{{Topic: typed.Topic, Key: other.Key, Value: other.Value}},
+			read:  conf.Edit{Topic: typed.Topic, Key: reading.Key, Value: reading.Value},
 		})
 	}
 }
@@ -40,7 +40,7 @@ func (r *reader) noteAmbiguity(typed conf.Edit, topic string, reading notation.R
 // indexIn returns the index of the setting that a typed value has become, or -1. A selected topic may have given it its name.
 func (a Ambiguity) indexIn(settings conf.Edits) int {
 	return slices.IndexFunc(settings, func(p conf.Edit) bool {
-		return p.Value == a.read.Value && (p.Target() == a.read.Target() || p.Key == a.read.Target())
+		return p == a.read || p.For("") == a.read
 	})
 }
 
@@ -54,7 +54,7 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 	var cells Ambiguity
 	for _, n := range s.Input.Inventory.Warnings {
 		key, value, _ := strings.Cut(n.Key, "=")
-		if n.Kind != kafkaconf.TwoMeanings || s.Input.Settings.Has(key, names.WithTopic(n.Subject, key)) {
+		if n.Kind != kafkaconf.TwoMeanings || s.Input.Settings.Has(key) || s.Input.Settings.HasFor(n.Subject, key) {
 			continue
 		}
 		cells.Other = append(cells.Other, conf.Edit{Topic: n.Subject, Key: key, Value: value})
@@ -70,9 +70,11 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 
 // WithOtherMeaning returns the scenario in which a value has its other meaning, on each side of a change that has it.
 func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
-	if a.read.Target() == "" {
+	if a.read.Key == "" {
 		return s.supposing(func(side *Scenario) conf.Edits {
-			return without(a.Other, func(p conf.Edit) bool { return side.Input.Settings.Has(p.Target(), p.Key) })
+			return without(a.Other, func(p conf.Edit) bool {
+				return side.Input.Settings.Has(p.Key) || side.Input.Settings.HasFor(p.Topic, p.Key)
+			})
 		})
 	}
 	return s.supposing(func(side *Scenario) conf.Edits {
@@ -80,13 +82,13 @@ func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
 		if i < 0 {
 			return nil
 		}
-		return conf.Edits{conf.ReadEdit(names.TopicPrefix(side.Input.Settings[i].Target())+a.Other[0].Key, a.Other[0].Value)}
+		return conf.Edits{a.Other[0].For(side.Input.Settings[i].Topic)}
 	})
 }
 
 // limitReading returns that clause for a name with the limit that it has set.
 func limitReading(p conf.Edit) string {
-	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Target()), core.Printable(p.Value), UsedKey)
+	return fmt.Sprintf("%s sets the usage limit to %s; today's level is %s", core.Printable(p.Key), core.Printable(p.Value), UsedKey)
 }
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
@@ -98,10 +100,10 @@ func (s *Scenario) LimitReading() string {
 		}
 	}
 	for _, p := range written {
-		if p.Target() == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
+		if p.Key == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
 			continue
 		}
-		if r, _ := notation.Read(p.Target(), p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Target(), r.Key) {
+		if r, _ := notation.Read(p.Key, p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Key, r.Key) {
 			return limitReading(p)
 		}
 	}
@@ -115,9 +117,9 @@ func (s *Scenario) RateOfEachTopic() (typed, total conf.Edit, found bool) {
 		return typed, total, false
 	}
 	for _, p := range s.typed {
-		if r, err := notation.Read(p.Target(), p.Value); err == nil && r.Key == "topic.produce" && p.Target() == p.Key {
-			typed, total = p, conf.ReadEdit("total."+p.Target(), p.Value)
-			shared, err := notation.Read(total.Target(), total.Value)
+		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Topic == "" {
+			typed, total = p, conf.Edit{Key: "total." + p.Key, Value: p.Value}
+			shared, err := notation.Read(total.Key, total.Value)
 			found = !r.Total && err == nil && shared.Total
 		}
 	}

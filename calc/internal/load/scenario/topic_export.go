@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/inventory"
@@ -39,7 +40,7 @@ func (t *Topic) AsResource() core.Input {
 		return in
 	}
 	configured := t.Configured()
-	for key, value := range map[string]string{"cleanup.policy": configured.Get("cleanup.policy"), "retention.ms": "-1"} {
+	for key, value := range map[string]string{"cleanup.policy": configured.Text(conf.CleanupPolicy), "retention.ms": "-1"} {
 		if _, createdWith := configured.Given(key); createdWith && slices.Contains(t.assumedConfigs(), key) {
 			_ = in.Set(key, value) // a valid value
 		}

@@ -3,12 +3,10 @@ package scenario
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -18,9 +16,8 @@ import (
 // replacedRate returns the key of the throughput in the other scope, which a typed one replaces. It is "" for another setting, and if
 // both are typed for the same topics, because that is a mistake.
 func replacedRate(p conf.Edit, typed conf.Edits) string {
-	key := p.Key
-	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[key]
-	if strings.HasPrefix(p.Target(), "was:") || typed.Has(names.TopicPrefix(p.Target())+other) {
+	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[p.Key]
+	if isEarlier(p) || typed.HasFor(p.Topic, other) {
 		return ""
 	}
 	return other

@@ -26,7 +26,7 @@ import (
 type words struct {
 	ignored     []IgnoredKey
 	ambiguous   []Ambiguity
-	averages    []string // "TOPIC:", or "" for all topics, if the throughput includes the daily peak
+	averages    []string // the topics, or "" for all, whose throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
 	limit       conf.Edit // a name with two meanings, and the usage limit that it has set
@@ -45,7 +45,7 @@ func peakRates(settings conf.Edits) conf.Edits {
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
 func (r *reader) withPeakFactors(settings conf.Edits) conf.Edits {
 	for _, peak := range r.in.words.factors {
-		if !slices.Contains(r.in.Settings, peak.rate) || settings.Has(peak.rate.Target()) {
+		if !slices.Contains(r.in.Settings, peak.rate) || settings.HasFor(peak.rate.Topic, peak.rate.Key) {
 			continue
 		}
 		if rate := peakRates(slices.Concat(conf.Edits{peak.typed}, settings))[0]; rate != peak.typed {
@@ -62,19 +62,19 @@ type IgnoredKey struct {
 	Applied     bool // the answer still uses its value, because it is not from a config file
 }
 
-// noteWords records and reports what the reading of a typed setting has found. topic is "TOPIC:" or "".
-func (r *reader) noteWords(p conf.Edit, topic string, reading notation.Reading, service string) {
+// noteWords records and reports what the reading of a typed setting has found.
+func (r *reader) noteWords(p conf.Edit, reading notation.Reading, service string) {
 	name := p.Key
 	if reading.Doubt != "" {
-		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Target()), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, topic, name))
+		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Target()), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, names.WithTopic(p.Topic, ""), name))
 		r.in.warn("%s", doubt)
-		r.noteAmbiguity(p, topic, reading, doubt)
+		r.noteAmbiguity(p, reading, doubt)
 	}
 	if name != reading.Key && reading.Key == "topic.produce" && reading.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {
 		r.in.warn("%s is read as the throughput of the whole topic; the key produce is per partition", textfmt.Shown(p.Target()))
 	}
 	if notation.MayMeanToday(name, reading.Key) {
-		r.in.words.limit = conf.ReadEdit(name, reading.Value)
+		r.in.words.limit = conf.Edit{Key: name, Value: reading.Value}
 		r.in.warn("%s", limitReading(r.in.words.limit))
 	}
 	if reading.IsGrowthOfBroker() {
@@ -87,7 +87,7 @@ func (r *reader) noteWords(p conf.Edit, topic string, reading notation.Reading, 
 	}
 	isField := name == reading.Key && (r.in.Document != nil || r.in.link != nil) // the page labels it as off-peak
 	if reading.IsAverageThroughput() && !isField {
-		r.in.words.averages = append(slices.Clip(r.in.words.averages), topic)
+		r.in.words.averages = append(slices.Clip(r.in.words.averages), p.Topic)
 	}
 }
 
@@ -114,9 +114,9 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 	}
 	for _, t := range s.Input.link.topics {
 		for _, p := range writtenNames(t) {
-			r, _ := notation.Read(p.Target(), p.Value)
-			if key := notation.RealKey(p.Target(), r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
-				all = append(all, IgnoredKey{p.Target(), key, true})
+			r, _ := notation.Read(p.Key, p.Value)
+			if key := notation.RealKey(p.Key, r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
+				all = append(all, IgnoredKey{p.Key, key, true})
 			}
 		}
 	}
@@ -127,7 +127,7 @@ func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
 func writtenNames(t link.FurtherTopic) (all conf.Edits) {
 	for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
 		if name, value, isPair := strings.Cut(written, ":"); isPair {
-			all = append(all, conf.ReadEdit(name, value))
+			all = append(all, conf.Edit{Key: name, Value: value})
 		}
 	}
 	return all
@@ -141,8 +141,8 @@ func (r *reader) withAverages(settings conf.Edits) conf.Edits {
 		return settings
 	}
 	for _, topic := range r.in.words.averages {
-		if (topic == "" || all.Has(peak, topic+peak)) && !all.Has(topic+included.Key) {
-			settings = append(settings, conf.ReadEdit(topic+included.Key, included.Value))
+		if (topic == "" || all.Has(peak) || all.HasFor(topic, peak)) && !all.HasFor(topic, included.Key) {
+			settings = append(settings, conf.Edit{Topic: topic, Key: included.Key, Value: included.Value})
 		}
 	}
 	if r.in.words.averages == nil && len(r.in.tables()) > 0 {
@@ -175,7 +175,7 @@ func (r *reader) shareOf(typed, total conf.Edit) conf.Edit {
 	if count == 0 {
 		return r.doubtTotal(typed, total)
 	}
-	switch total.Target() {
+	switch total.Key {
 	case "topic.produce", cluster.TotalKey:
 		total.Key = "topic.produce"
 		fallthrough
@@ -210,9 +210,9 @@ func (r *reader) doubtTotal(typed, total conf.Edit) conf.Edit {
 	switch {
 	case count < 2 || r.in.Selected != "":
 	case total.SetsUnnamed(conf.TopicKeys): // its usual name is total.keys
-		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Target()), total.Target())
-	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Target()):
-		name := names.InHints(total.Target(), typed.Target())
+		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
+	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
+		name := names.InHints(total.Key, typed.Key)
 		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
 		r.in.reject(invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))
 		return refusedTotal
