@@ -81,7 +81,7 @@ func (r *reader) readChange(files []cluster.File, typed conf.Edits) conf.Edits {
 	if others, isListed := r.enterListedSizes(typed); isListed {
 		typed = append(others, conf.Disk.ToText(diskPerBroker(*r.in.Document)))
 	}
-	typed = r.sizesAsLoads(typed)
+	typed = r.sizesAsLoads(r.withoutEmptyTopics(typed))
 	r.rejectLoneBurst(typed)
 	r.rejectRetentionFor(typed)
 	typed = r.withoutEndOfLongerRetention(typed)

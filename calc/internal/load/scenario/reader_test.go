@@ -112,3 +112,17 @@ func TestAnEditReadsNoNotation(t *testing.T) {
 	require.Contains(t, edited.Input.Settings, usualName)
 	assert.Equal(t, "2", valueOf(s.With(nil, conf.Edits{usualName}).Input.Settings, "replication.factor"))
 }
+
+// A shell turns "$TOPIC:retention.ms=1d" into such a setting if the variable is not set.
+func TestASettingForAnEmptyTopicChangesNoTopic(t *testing.T) {
+	today := Load(inputWith("", "throughput=1MB/s"))
+	for _, typed := range []string{":retention.ms=1d", ":retention=1d", ":throughput=2MB/s", ":throughput=2x", ":for=2d"} {
+		for _, s := range []*Scenario{Load(inputWith("", "throughput=1MB/s "+typed)), today.With(nil, pairsOf(typed))} {
+			assert.Equal(t, []string{pairsOf(typed)[0].Key}, keysOf(s.InvalidGoals), typed)
+			assert.Equal(t, today.Input.Settings, s.Input.Settings, typed)
+			assert.Empty(t, s.Input.Factors(), typed)
+			_, err := s.Cluster()
+			assert.Error(t, err, typed)
+		}
+	}
+}

@@ -124,3 +124,14 @@ func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.M
 	}
 	return raised, old, isLonger
 }
+
+// withoutEmptyTopics refuses the settings such as :retention.ms=1d, and returns the others. An unset $TOPIC must not change all topics.
+func (r *reader) withoutEmptyTopics(settings conf.Edits) conf.Edits {
+	return without(settings, func(p conf.Edit) bool {
+		isEmpty := strings.HasPrefix(p.Key, ":") // see [conf.ReadEdit]
+		if isEmpty {
+			r.in.reject(invalid(p, `unknown topic ""`, "write the topic's name before the colon"))
+		}
+		return isEmpty
+	})
+}
