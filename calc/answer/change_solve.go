@@ -17,7 +17,7 @@ func (q Size) needsToday(s *Scenario) bool {
 	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.WithOpenDisk(string(q.For)).Given(string(q.For)) != nil
 	_, declaresDisks := s.in.Input.Inventory.SmallestVolume()
 	replaces = replaces || q.For == solver.Brokers && s.in.Input.Inventory.BrokerCount() > 0 || q.For == solver.Disk && declaresDisks
-	return replaces && s.in.Goals.Growth > 0 && !s.in.Input.IsCompared() && s.in.Input.Document == nil && s.link == nil
+	return replaces && s.in.Goals.Growth > 0 && !s.in.Input.IsCompared() && !s.in.Input.StatesToday && s.link == nil
 }
 
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.
@@ -43,7 +43,7 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
 	factor := a.factor
 	hasOwnRates := c.after.in.Input.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
-	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Input.Document != nil {
+	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Input.HasRows {
 		return solved
 	}
 	return conf.Edits{conf.TopicProduce.ToText(factor.String() + "x")}

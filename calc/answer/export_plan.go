@@ -140,7 +140,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		return p.Exported, nil
 	}
 	p.addMetadata()
-	if format == KafkaTopics && s.in.Input.Selected == "" && (s.in.Input.AddedTopics() != nil || s.in.Input.Document != nil) {
+	if format == KafkaTopics && s.in.Input.Selected == "" && (s.in.Input.AddedTopics() != nil || s.in.Input.HasRows) {
 		p.addUndescribed()
 	}
 	for _, t := range topics {
@@ -450,7 +450,7 @@ func (p *planExport) write(t *TopicChange) {
 	exists := !slices.Contains(p.created, t.Name)
 	p.addFiles(t)
 	if exists {
-		t.onlyChanged = t.onlyChanged || p.resolved.source.in.Input.Document != nil && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
+		t.onlyChanged = t.onlyChanged || p.resolved.source.in.Input.HasRows && t.Read != nil && t.Read.Declared // a plan lacks the resource's text
 		p.resolved.order.postponeMinInSync(t, p.resolved.today != nil)
 		p.stated.add(t)
 		p.losses.add(t)

@@ -244,7 +244,7 @@ func (a *Answer) startsEmpty() bool {
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
 func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
-	if today != nil && s.in.Input.Document == nil && s.link == nil {
+	if today != nil && !s.in.Input.StatesToday && s.link == nil {
 		before := &Scenario{in: today, progress: s.progress}
 		c := change{ctx: ctx, before: before.forSelected().asToday(), after: s.asToday()}
 		if a, err := c.verdict(seeds); err == nil {

@@ -14,7 +14,7 @@ func (s *Scenario) NewTopics() (names []string) {
 	isDescribed := slices.ContainsFunc(s.in.Input.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
 	for _, t := range topics {
 		isListed := slices.Contains(s.in.Input.Topics, t.Name) || slices.ContainsFunc(s.in.Input.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == t.Name })
-		if (isListed || isDescribed || s.in.Input.Document != nil) && !t.Runs && !cluster.IsCreatedByKafka(t.Name) {
+		if (isListed || isDescribed || s.in.Input.HasRows) && !t.Runs && !cluster.IsCreatedByKafka(t.Name) {
 			names = append(names, t.Name)
 		}
 	}

@@ -36,13 +36,13 @@ func (in *Input) Calendar() calendar.Calendar {
 	if c.Origin.IsZero() {
 		c.Origin = calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))
 	}
-	c.HasDate = c.HasDate || in.starts != nil && in.starts.after > 0 && (in.daysSinceScan() > 0 || c.Age() > 0 && !in.InBlock) // its times no longer look as they were typed
+	c.HasDate = c.HasDate || in.starts != nil && in.starts.after > 0 && (in.daysSinceScan() > 0 || c.Age() > 0 && !in.ignoresToday) // its times no longer look as they were typed
 	return c
 }
 
 // daysSinceScan returns the whole days from a scan until the day on which the times were typed, or 0. A block has the same answer every day.
 func (in *Input) daysSinceScan() units.Millis {
-	if in.InBlock {
+	if in.ignoresToday {
 		return 0
 	}
 	return calendar.Calendar{Origin: in.scannedAt(), Today: calendar.Parse(cmp.Or(in.DayOfFigures, in.Day))}.Age()
@@ -114,7 +114,7 @@ func (r *reader) withoutDayOfFigures(d planfile.Document) planfile.Document {
 	} else if r.in.DayOfFigures == "" {
 		r.in.DayOfFigures = day
 	}
-	if r.in.Day != "" && !r.in.InBlock && valueOf(r.in.Settings, UsedKey) != "" {
+	if r.in.Day != "" && !r.in.ignoresToday && valueOf(r.in.Settings, UsedKey) != "" {
 		r.in.DayOfFigures = r.in.Day
 	}
 	d.Cluster = d.Cluster.Without(planfile.DayKey)
@@ -138,7 +138,7 @@ func isHorizon(key string) bool {
 // isDatedHorizon reports whether a setting is a horizon that is meant as a date, in any spelling.
 func (r *reader) isDatedHorizon(p conf.Edit) bool {
 	mayBeDate := strings.ContainsAny(p.Value, "0123456789") && len(p.Value) >= len("1.1.27") // most values need no further test
-	return mayBeDate && p.Topic == "" && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !r.in.isStored() && bareDate.MatchString(p.Value))
+	return mayBeDate && p.Topic == "" && isHorizon(p.Key) && (anyDate.MatchString(p.Value) || !r.in.keepsMeaning && bareDate.MatchString(p.Value))
 }
 
 // withHorizonInDays turns the date of a horizon into the time until then.
@@ -179,11 +179,11 @@ func inDays(t units.Millis) string { return fmt.Sprintf("%dd", int64(t/units.Day
 func (in *Input) checkDate(p conf.Edit) *units.FieldError {
 	c, date := in.Calendar(), calendar.Parse(p.Value)
 	switch {
-	case in.InBlock && in.DayOfFigures == "":
+	case in.ignoresToday && in.DayOfFigures == "":
 		return invalid(p, "is a date, so the block would have another answer every day", "use a time such as 45d")
 	case c.Origin.IsZero():
 		return invalid(p, "cannot be counted from today", "use a time such as 45d")
-	case date.Before(c.Today) && (!in.isStored() && in.DayOfFigures == "" || c.Until(date) < 0):
+	case date.Before(c.Today) && (!in.keepsMeaning && in.DayOfFigures == "" || c.Until(date) < 0):
 		return invalid(p, "has passed", "use a later date, or a time such as 45d")
 	case c.Today.IsZero() && c.Until(date) < 0: // in another time zone, that day may be tomorrow
 		return invalid(p, fmt.Sprintf("is before the day of today's figures, %s", c.DayAfter(0)), "use a later date, or a time such as 45d")
@@ -217,7 +217,7 @@ func (in *Input) scheduleProblems() (problems []*units.FieldError) {
 // warnOfAge says how old the figures of a stored plan are, and which of its dates have passed. A scan has its own warning about its age.
 func (r *reader) warnOfAge() {
 	c := r.in.Calendar()
-	if r.in.InBlock || c.Age() == 0 {
+	if r.in.ignoresToday || c.Age() == 0 {
 		return
 	}
 	if r.in.scannedAt().IsZero() {

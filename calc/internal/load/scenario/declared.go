@@ -102,7 +102,7 @@ func (s *Scenario) OnlyDeclares() bool {
 
 // onlyConfigures reports whether the files, which have some extracts, show nothing but settings.
 func (s *Scenario) onlyConfigures(extracts []inventory.Source) bool {
-	return s.Input.Document == nil && !s.Input.Inventory.Measures() &&
+	return !s.Input.HasRows && !s.Input.Inventory.Measures() &&
 		!slices.ContainsFunc(extracts, func(f inventory.Source) bool { return !extract.Settings.Is(f.Data) })
 }
 

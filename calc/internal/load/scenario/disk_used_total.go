@@ -28,8 +28,7 @@ func (s *Scenario) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
 	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || s.usedScope() == provider.ReservedStorage {
 		return total, s.mergeAll(false)
 	}
-	// In a link or a plan, topic.produce has always been the default of each topic.
-	isOfEach := in.Document != nil || in.link != nil || in.words.equalTopics > 0 || in.selectsOwnSettings()
+	isOfEach := in.loadIsOfEach || in.words.equalTopics > 0 || in.selectsOwnSettings()
 	if isOfEach && !loads[0].Is(cluster.TotalKey) {
 		return total, s.mergeAll(false)
 	}
@@ -46,14 +45,8 @@ func (s *Scenario) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
 // selectsOwnSettings reports whether the settings without a name are for the selected topic.
 func (in *Input) selectsOwnSettings() bool { return in.Selected != "" && !in.SharesSettings }
 
-// totalIn returns the bytes of a throughput without a name, in any notation. It is 0 for any other setting.
+// totalIn returns the bytes of a throughput without a name. It is 0 for any other setting.
 func totalIn(p conf.Edit) measured.PerDay {
-	if p.Topic != "" {
-		return 0
-	}
-	if r, err := notation.Read(p.Key, p.Value); err == nil {
-		p = conf.Edit{Key: r.Key, Value: r.Value}
-	}
 	if !p.SetsUnnamed(conf.TopicProduce) && !p.Is(cluster.TotalKey) {
 		return 0
 	}
@@ -62,6 +55,14 @@ func totalIn(p conf.Edit) measured.PerDay {
 		return 0
 	}
 	return measured.Over(units.Bytes(rate.Amount()), rate.Per())
+}
+
+// typedTotalIn is [totalIn] for a setting that has not been read yet.
+func typedTotalIn(p conf.Edit) measured.PerDay {
+	if r, err := notation.Read(p.Key, p.Value); err == nil {
+		p.Key, p.Value = r.Key, r.Value
+	}
+	return totalIn(p)
 }
 
 // asTotal returns [diskUsage.total] under the key that no topic inherits.
@@ -88,7 +89,7 @@ func replaced(settings conf.Edits, old, now conf.Edit) conf.Edits {
 
 // changesTotal reports whether a setting of a change gives the total of the account another value.
 func (in *Input) changesTotal(p conf.Edit) bool {
-	return in.used.Account.Total > 0 && (p.Is(cluster.TotalKey) || !in.selectsOwnSettings()) && totalIn(p) > 0
+	return in.used.Account.Total > 0 && (p.Is(cluster.TotalKey) || !in.selectsOwnSettings()) && typedTotalIn(p) > 0
 }
 
 // factorOf returns the multiple of one throughput that another is.
@@ -102,7 +103,7 @@ func (s *Scenario) WithTotalsNamed(typed, changes conf.Edits) (_, _ conf.Edits) 
 	if s.Input.used.Account.Total == 0 {
 		return typed, changes
 	}
-	typed = append(without(typed, func(p conf.Edit) bool { return totalIn(p) > 0 }), s.Input.used.asTotal())
+	typed = append(without(typed, func(p conf.Edit) bool { return typedTotalIn(p) > 0 }), s.Input.used.asTotal())
 	if !slices.ContainsFunc(changes, s.Input.changesTotal) {
 		return typed, changes
 	}

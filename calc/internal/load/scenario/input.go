@@ -20,6 +20,7 @@ import (
 type Input struct {
 	cluster.Input
 	Options
+	Conventions
 	Change
 	Variation
 	spelling
@@ -30,8 +31,9 @@ type Input struct {
 	storage dividedStorage
 
 	// rules are those of a link, a plan or a question. If they are nil, those for new input apply.
-	rules *cluster.Rules
-	link  *linkInput // nil unless the input is from a link, or from a plan without files
+	rules  *cluster.Rules
+	stated *statedTopics // nil if the files say where the values are from
+	checks checkOptions
 	// Defaults are those of [Request.LinkDefaults], and may be nil.
 	Defaults *LinkDefaults
 	// DirSize is the size of the log directories that have none, and Feed the total throughput of the measured topics that
@@ -100,9 +102,6 @@ type spelling struct {
 	planned     DiskProduct
 	plannedDisk string
 }
-
-// isStored reports whether the input is from a link, a plan or a block. Those must open even if the same settings are refused where they are typed.
-func (in *Input) isStored() bool { return in.InBlock || in.link != nil || in.Document != nil }
 
 // reject notes the problem of a setting, which every question then reports.
 func (in *Input) reject(problem *units.FieldError) {

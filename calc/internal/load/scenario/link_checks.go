@@ -16,19 +16,35 @@ import (
 
 // This file adds what only a link has to the service check and the metadata check.
 
-// setLinkOptions applies the options of the link's service. Its plan means nothing at another service.
-func (c *ServiceCheck) setLinkOptions(l *linkInput) {
-	options, service := l.serviceOptions(), c.Request.Service
-	if named := l.options.Get(link.Service); service == nil || named != "" && named != service.ID {
+// checkOptions are the options of a link that are no settings, and that those checks read. The zero value has none.
+type checkOptions struct {
+	service       string     // its ID, or ""
+	instance      conf.Edits // the options of that service, without those that describe the brokers
+	serviceTopics string     // see [link.ServiceList]
+	tieredTopics  string     // see [link.TieredList]
+	origins       link.Pairs // the [link.PasteKeys] of the main topic
+}
+
+func checkOptionsOf(options link.Pairs) checkOptions {
+	return checkOptions{
+		service: options.Get(link.Service), instance: options.Only(link.InstanceKeys...).Without(link.Service, link.ServiceTopics, "volumes").Edits(),
+		serviceTopics: options.Get(link.ServiceTopics), tieredTopics: options.Get(link.TieredTopics), origins: options.Only(link.PasteKeys...),
+	}
+}
+
+// setInstance applies the options of an instance. Its plan means nothing at another service.
+func (c *ServiceCheck) setInstance(o checkOptions) {
+	options, service := o.instance, c.Request.Service
+	if service == nil || o.service != "" && o.service != service.ID {
 		options = options.Without(link.Plan)
 	}
-	for _, p := range options.Edits() {
+	for _, p := range options {
 		c.set(p, false)
 	}
 }
 
-// addLink gives the topics the origins of their settings, and adds those of [link.ServiceList]. They inherit only the horizon.
-func (c *ServiceCheck) addLink(l *linkInput) {
+// addStated gives the topics the origins of their settings, and adds those of [link.ServiceList]. They inherit only the horizon.
+func (c *ServiceCheck) addStated(l *statedTopics, o checkOptions) {
 	r, origins, names := &c.Request, l.origins(), map[string]bool{}
 	for i := range r.Topics {
 		t := &r.Topics[i]
@@ -45,7 +61,7 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 		delete(names, lone.Name)
 		lone.Name = ""
 	}
-	listed, problems := provider.ParseTopics(link.ServiceLines(l.options.Get(link.ServiceTopics)))
+	listed, problems := provider.ParseTopics(link.ServiceLines(o.serviceTopics))
 	listed, internal := provider.Apart(listed)
 	c.Problems, c.Internal = append(c.Problems, problems...), append(c.Internal, internal...)
 	for _, t := range listed {
@@ -60,9 +76,9 @@ func (c *ServiceCheck) addLink(l *linkInput) {
 	}
 }
 
-// addLink completes the topics of a link, and adds those of [link.TieredList], which inherit from the main one. If no other
+// addStated completes the stated topics, and adds those of [link.TieredList], which inherit from the main one. If no other
 // topic is tiered, the main one is checked as if it were.
-func (c *MetadataCheck) addLink(l *linkInput) {
+func (c *MetadataCheck) addStated(l *statedTopics, o checkOptions) {
 	origins := l.origins()
 	c.Topics = slices.DeleteFunc(c.Topics, func(t core.TopicInput) bool { return t.Name == "" }) // the editor asks for a name
 	for i := range c.Topics {
@@ -80,13 +96,13 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	if !link.Input(own).HasThroughput() && main.Input.HasThroughput() { // it is inferred from the size
 		own = own.Without(keyset.Measurement...).With("topic.produce", main.Input.Text(conf.TopicProduce))
 	}
-	for _, row := range link.TieredList.Parse(l.options.Get(link.TieredTopics)) {
+	for _, row := range link.TieredList.Parse(o.tieredTopics) {
 		switch name, settings := row[link.NameColumn], link.TieredList.Settings(row); name {
 		case "":
 		case core.MetadataTopicName:
 			c.Own = append(c.Own, settings.Edits()...)
 		default:
-			others = append(others, core.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), l.options)})
+			others = append(others, core.TopicInput{Name: name, Input: InputOfLink(slices.Concat(shared, link.TieredSettings(own, settings)), o.origins)})
 		}
 	}
 	if c.Topics = others; isTiered(main.Input) || len(others) == 0 {
@@ -97,8 +113,8 @@ func (c *MetadataCheck) addLink(l *linkInput) {
 	}
 }
 
-// assumedOfLink returns the assumptions of [MetadataCheck.addLink].
-func (c *MetadataCheck) assumedOfLink() (all []core.Assumption) {
+// assumedOfStated returns the assumptions of [MetadataCheck.addStated].
+func (c *MetadataCheck) assumedOfStated() (all []core.Assumption) {
 	if c.Hypothetical {
 		all = append(all, core.Assumption{Key: "remote.storage.enable", Value: "true", Why: "This topic is not tiered. It is checked as if it were."})
 	}

@@ -113,7 +113,7 @@ func (t *Topic) FromToday(variant core.Scenario) core.Scenario {
 // says whose partition that is.
 func (s *Scenario) readBareListing() *estimate.Cluster {
 	isListing := func(f inventory.File) bool { return f.Format == kafkaconf.FormatListing && f.Segments }
-	if s.Input.filesListTopics() || s.Input.Document != nil || !slices.ContainsFunc(s.Input.Inventory.Files, isListing) {
+	if s.Input.filesListTopics() || s.Input.HasRows || !slices.ContainsFunc(s.Input.Inventory.Files, isListing) {
 		return nil
 	}
 	o, err := s.Split().Scan(nil, ReadOptions(s.Input.Settings), s.Input.Read, false)

@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -123,7 +122,7 @@ func (s *Scenario) mayBeTiered() bool {
 	turnsOn := func(setting inventory.Setting) bool {
 		return setting.Key == key && strings.EqualFold(setting.Value, "true")
 	}
-	described := s.Input.link != nil && s.Input.link.options.Get(link.TieredTopics) != "" || s.Input.Defaults != nil || s.hasDescription()
+	described := s.Input.checks.tieredTopics != "" || s.Input.Defaults != nil || s.hasDescription()
 	return described || s.Given(key) != nil || slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, turnsOn)
 	})

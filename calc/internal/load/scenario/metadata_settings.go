@@ -18,10 +18,10 @@ func (s *Scenario) MetadataSettings() (own conf.Edits) {
 			own = own.With(p.Key, p.Value)
 		}
 	}
-	if s.Input.link == nil {
+	if s.Input.stated == nil {
 		return own
 	}
-	for _, row := range link.TieredList.Parse(s.Input.link.options.Get(link.TieredTopics)) {
+	for _, row := range link.TieredList.Parse(s.Input.checks.tieredTopics) {
 		if strings.TrimSpace(row[link.NameColumn]) == core.MetadataTopicName {
 			own = link.Override(link.PairsOf(own), link.TieredList.Settings(row)).Edits()
 		}
@@ -31,8 +31,8 @@ func (s *Scenario) MetadataSettings() (own conf.Edits) {
 
 // hasMetadataProperty reports whether [effect.MetadataRetention] is from a broker's file. A typed one stands for the topic's own value.
 func (s *Scenario) hasMetadataProperty() bool {
-	if s.Input.link != nil && s.Input.Document == nil {
-		return s.Input.link.options.Lists(link.Inherited, effect.MetadataRetention)
+	if s.Input.HasMainTopic {
+		return s.Input.checks.origins.Lists(link.Inherited, effect.MetadataRetention)
 	}
 	isProperty := func(b inventory.Setting) bool { return b.Key == effect.MetadataRetention }
 	return !s.Input.Settings.Has(effect.MetadataRetention) && slices.ContainsFunc(s.Input.Inventory.Broker, isProperty)

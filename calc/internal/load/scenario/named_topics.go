@@ -34,7 +34,7 @@ func (t typedTopics) all() []string {
 // createNamedTopics adds a topic for each name in the settings, unless other input lists the topics. An unknown name is then more
 // likely a misspelling, and the merge reports it.
 func (r *reader) createNamedTopics(settings conf.Edits) {
-	isListed := r.in.Document != nil || r.in.link != nil || r.in.Defaults != nil || int64(len(r.in.Topics)) > r.in.words.equalTopics
+	isListed := r.in.Document != nil || r.in.stated != nil || r.in.Defaults != nil || int64(len(r.in.Topics)) > r.in.words.equalTopics
 	if r.baseline != nil || isListed || r.in.filesMayHaveTopics() || settings.Has("topic.name") {
 		return
 	}
@@ -166,7 +166,7 @@ func (s *Scenario) WithNewTopics() *Scenario {
 func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
 	isOther := func(p conf.Edit) bool { return !slices.Contains(counts, p.Key) }
-	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && s.Input.Document == nil && s.Input.link == nil && s.Input.AddDir == ""
+	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && !s.Input.hasFurtherValues && s.Input.AddDir == ""
 	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.PathsWithoutSizes() == nil
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -87,8 +86,8 @@ func (t StatedTopic) With(origins ...Origin) conf.Edits {
 // StatedTopics returns the topics in the order of their creation, also those that a step creates. The error is as in
 // [Scenario.Cluster].
 func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err error) {
-	if s.Input.link != nil {
-		added := without(s.Input.added, func(name string) bool { return s.Input.link.changed == nil || slices.Contains(s.Input.Topics, name) })
+	if s.Input.stated != nil {
+		added := without(s.Input.added, func(name string) bool { return s.Input.stated.changed == nil || slices.Contains(s.Input.Topics, name) })
 		for _, name := range without(slices.Concat(s.Input.Topics, added), s.Input.IsDiskUsage) {
 			topics = append(topics, s.LinkTopic(name))
 		}
@@ -145,7 +144,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 // OnCluster returns a plan with the files of the cluster that it is to run on. They then say which of its topics exist.
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	own := slices.Clip(s.Input.Topics)
-	if s.Input.Document != nil && len(s.Input.Files) > 0 {
+	if s.Input.HasRows && len(s.Input.Files) > 0 {
 		for _, t := range withCreated(s.mergeAll(false).Description) {
 			if cluster.IsUserTopic(&t) && !slices.Contains(own, t.Name) {
 				own = append(own, t.Name)
@@ -153,8 +152,9 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 		}
 	}
 	return s.Edited(func(in *Input) {
-		in.Files, in.Inventory, in.link = slices.Concat(in.Files, files), nil, nil
-		if len(own) == 1 || len(own) > 1 && s.Input.Document != nil { // settings without a name must not reach the cluster's other topics
+		in.Files, in.Inventory = slices.Concat(in.Files, files), nil
+		in.dropStatedTopics()
+		if len(own) == 1 || len(own) > 1 && s.Input.HasRows { // settings without a name must not reach the cluster's other topics
 			in.Settings = givenTo(in.Settings, isForAllTopics, own...)
 		}
 	})
@@ -168,39 +168,9 @@ func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *invento
 	}
 }
 
-// LinkTopic returns a topic of a scenario that is from a link.
+// LinkTopic returns one of the [statedTopics], which the scenario must have.
 func (s *Scenario) LinkTopic(name string) StatedTopic {
-	rows := cmp.Or(s.Input.link.changed, s.Input.link)
+	rows := cmp.Or(s.Input.stated.changed, s.Input.stated)
 	_, shared := link.SplitSettings(rows.settings)
 	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared.Edits(), Today: s.Today(name)}
-}
-
-// with returns the rows of a plan with a change. A row that it adds starts from the defaults.
-func (l *linkInput) with(settings, defaults conf.Edits) *linkInput {
-	rows := cmp.Or(l.changed, l)
-	d := planfile.Document{Cluster: rows.settings}
-	for _, t := range rows.topics {
-		d.Topics = append(d.Topics, planfile.Row{Name: t.Name, Settings: t.Settings, Origins: t.Origins})
-	}
-	for _, p := range settings {
-		if name := p.Topic; name != "" && !slices.ContainsFunc(d.Topics, func(r planfile.Row) bool { return r.Name == name }) {
-			d.Topics = append(d.Topics, planfile.Row{Name: name, Settings: link.PairsOf(defaults)})
-		}
-	}
-	d, _ = overridden(d, settings)
-	var topics []link.FurtherTopic
-	for _, row := range d.Topics {
-		topics = append(topics, link.FurtherTopic{Name: row.Name, Settings: row.Settings, Origins: row.Origins})
-	}
-	own := *l
-	own.changed = newLinkInput(d.Cluster, nil, topics)
-	return &own
-}
-
-// topic returns the topic with a name, or an empty one.
-func (l *linkInput) topic(name string) link.FurtherTopic {
-	if i, isListed := l.firstNamed[name]; isListed {
-		return l.topics[i]
-	}
-	return link.FurtherTopic{}
 }

@@ -17,6 +17,9 @@ type reader struct {
 // Load reads the files and the settings of a request.
 func Load(request Request) *Scenario {
 	r := &reader{in: Input{Input: request.Input, Options: request.Options}}
+	if request.InBlock {
+		r.in.Conventions = r.in.ofBlock()
+	}
 	switch {
 	case request.Link != nil:
 		r.addLink(*request.Link)
@@ -63,8 +66,8 @@ func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	settings := r.readChange(files, typed)
 	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.replacedBy(settings)), settings...), s.Input.Inventory.Service)
 	r.in.changes = settings
-	if r.in.Document != nil && r.in.link != nil {
-		r.in.link = r.in.link.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isForAllTopics(p) }))
+	if r.in.HasRows && r.in.stated != nil {
+		r.in.stated = r.in.stated.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isForAllTopics(p) }))
 	}
 	if len(files) > 0 || valueOf(settings, "kafka.version") != "" && r.in.Read != nil {
 		r.addFiles(files)
@@ -133,13 +136,13 @@ func (s *Scenario) replacedBy(settings conf.Edits) func(old conf.Edit) bool {
 		if keys[set] = true; p.Topic != "" {
 			continue
 		}
-		if s.Input.link == nil {
+		if !s.Input.SelectionNeedsNoName {
 			keys[target{s.Input.Selected, set.key}] = true
 		}
 		if len(s.Input.Topics) == 1 && s.Input.typedTopics.names != nil { // it needs no selection
 			keys[target{s.Input.Topics[0], set.key}] = true
 		}
-		if s.Input.Document != nil && isForAllTopics(p) {
+		if s.Input.HasRows && isForAllTopics(p) {
 			ofAllRows[set.key] = true
 		}
 	}

@@ -21,7 +21,7 @@ import (
 // rejectLateSteps refuses a step among some new settings that is further away than a load can be, because the simulation would run until
 // then. A horizon confirms that. Stored input keeps its answer.
 func (r *reader) rejectLateSteps(settings conf.Edits) {
-	if r.in.isStored() || slices.Concat(r.in.Settings, settings).Has("horizon") {
+	if r.in.keepsMeaning || slices.Concat(r.in.Settings, settings).Has("horizon") {
 		return
 	}
 	for _, p := range settings {

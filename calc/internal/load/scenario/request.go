@@ -16,6 +16,8 @@ type Request struct {
 	cluster.Input
 	Options
 
+	// InBlock reports that the request is that of a block in a Markdown file.
+	InBlock bool
 	// Link is a link to the page, whose main topic is selected. It takes the place of the topics and the settings.
 	Link *LinkParts
 	// Plan has further topics, settings and files. The request's own settings override them.
@@ -57,8 +59,7 @@ type Options struct {
 	Day string
 	// DayOfFigures is the date on which today's figures were entered, or "" for Day. A scan has its own.
 	DayOfFigures string
-	// InBlock reports that the input is that of a block in a Markdown file.
-	InBlock bool
+
 	// FieldOfLink names the part of a link that has a problem. It is nil unless the plan was read from a link.
 	FieldOfLink func(*cluster.Problem) string
 }

@@ -36,10 +36,7 @@ func (s *Scenario) Solving() *Scenario {
 	}
 	return s.WithRules(func(r *cluster.Rules) {
 		r.Solving = true
-		r.Partitions = cmp.Or(r.Partitions, cluster.OnePerDir) // older links spread their topics only in such a question
-		if s.Input.Document != nil && s.Input.Document.Cluster.Get("spread") == "brokers" {
-			r.Partitions = cluster.OnePerBroker
-		}
+		r.Partitions = cmp.Or(r.SolvedPartitions, r.Partitions, cluster.OnePerDir) // older links spread their topics only in such a question
 	})
 }
 
@@ -62,6 +59,9 @@ func rulesOfPlan(d planfile.Document) *cluster.Rules {
 	if spread == "" || spread == planfile.Listed {
 		rules.Partitions = cluster.Automatic
 	}
+	if spread == "brokers" {
+		rules.SolvedPartitions = cluster.OnePerBroker
+	}
 	rules.PartitionsOf = map[string]cluster.PartitionRule{}
 	for _, row := range d.Topics {
 		switch strings.ToLower(strings.TrimSpace(cmp.Or(row.Settings.Get("partitions"), d.Cluster.Get("partitions")))) {
@@ -82,7 +82,7 @@ func (s *Scenario) addRules(o *cluster.Options) {
 	if like.Partitions != nil {
 		o.Like = like
 	} else if o.Select != nil { // a question about one topic
-		o.NeedsDisk = s.Input.Document == nil && s.Input.link == nil && o.Like.Partitions == nil // a comparison has made its choices
+		o.NeedsDisk = !s.Input.keepsCounts && o.Like.Partitions == nil // a comparison has made its choices
 		o.AsEntered = o.AsEntered || s.Input.KafkaDefaults
 	}
 	o.Shown = func(topic string) (core.Input, bool) {

@@ -93,17 +93,8 @@ func limitReading(p conf.Edit) string {
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
 func (s *Scenario) LimitReading() string {
-	written := conf.Edits{s.Input.words.limit}
-	if s.Input.link != nil {
-		for _, t := range s.Input.link.topics {
-			written = append(written, writtenNames(t)...)
-		}
-	}
-	for _, p := range written {
-		if p.Key == "" || p.Value != valueOf(s.Input.Settings, link.MaxUsage) { // it has been replaced since
-			continue
-		}
-		if r, _ := notation.Read(p.Key, p.Value); p == s.Input.words.limit || notation.MayMeanToday(p.Key, r.Key) {
+	for _, p := range slices.Concat(conf.Edits{s.Input.words.limit}, s.Input.words.statedLimits) {
+		if p.Key != "" && p.Value == valueOf(s.Input.Settings, link.MaxUsage) { // otherwise it has been replaced since
 			return limitReading(p)
 		}
 	}

@@ -59,12 +59,12 @@ func (t *Today) Add(key, value string) {
 
 // Today returns what the files show of a topic. A link remembers that from the files that were pasted.
 func (s *Scenario) Today(topic string) Today {
-	if s.Input.link == nil {
+	if s.Input.stated == nil {
 		return s.today(topic)
 	}
-	t := s.Input.link.topic(topic)
+	t := s.Input.stated.topic(topic)
 	today := parseToday(t.Origins.Get(link.Today))
-	isUnnamed := t.Name == s.Input.Selected && s.Input.link.settings.Get("topic.name") == ""
+	isUnnamed := t.Name == s.Input.Selected && s.Input.stated.settings.Get("topic.name") == ""
 	if today.Name != "" && today.Name != t.Name && !isUnnamed { // it has been renamed
 		return Today{}
 	}

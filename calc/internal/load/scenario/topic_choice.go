@@ -90,7 +90,7 @@ func (t *Topic) askForTopic(s *Scenario, name string, last *cluster.Topic, err e
 	case s.Input.typedTopics.names != nil, len(s.Input.Files) == 0 && s.Input.words.equalTopics > 0:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, fmt.Sprintf("the settings describe %s", cluster.TopicList(without(s.Input.Topics, s.Input.IsDiskUsage))), selectOne)
-	case len(s.Input.Files) == 0 && s.Input.Document != nil:
+	case len(s.Input.Files) == 0 && s.Input.HasRows:
 		t.NoSelection = name == ""
 		t.badArgument("--topic", name, err.Error(), selectOne)
 	case len(s.Input.Files) == 0:

@@ -32,6 +32,9 @@ type words struct {
 	limit       conf.Edit // a name with two meanings, and the usage limit that it has set
 	// brokerGrowth is a disk.growth that was typed per broker, until [Scenario.checkGrowthOfBroker] has seen the disks.
 	brokerGrowth conf.Edit
+	// statedIgnored and statedLimits are like ignored and limit, for the names that [statedTopics] remember.
+	statedIgnored []IgnoredKey
+	statedLimits  conf.Edits
 }
 
 // peakFactor is a daily peak that was typed as a multiple of the throughput, such as 3x.
@@ -85,7 +88,7 @@ func (r *reader) noteWords(p conf.Edit, reading notation.Reading, service string
 		r.in.words.ignored = append(slices.Clip(r.in.words.ignored), IgnoredKey{name, key, true})
 		r.in.warn("%s", notation.IgnoredText(name, key))
 	}
-	isField := name == reading.Key && (r.in.Document != nil || r.in.link != nil) // the page labels it as off-peak
+	isField := name == reading.Key && (r.in.Document != nil || r.in.stated != nil) // the page labels it as off-peak
 	if reading.IsAverageThroughput() && !isField {
 		r.in.words.averages = append(slices.Clip(r.in.words.averages), p.Topic)
 	}
@@ -93,7 +96,7 @@ func (r *reader) noteWords(p conf.Edit, reading notation.Reading, service string
 
 // IgnoredKeys returns the names in all input that look like a broker's storage settings, but that Kafka ignores.
 func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
-	found, tables := slices.Concat(s.Input.words.ignored, s.ignoredInLink()), s.Input.tables()
+	found, tables := slices.Concat(s.Input.words.ignored, s.Input.words.statedIgnored), s.Input.tables()
 	for _, n := range s.Input.Inventory.Warnings {
 		if n.Kind == kafkaconf.IgnoredKey {
 			found = append(found, IgnoredKey{n.Subject, n.Key, tables[n.File]})
@@ -102,32 +105,6 @@ func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
 	for _, key := range found {
 		if row, _, _ := core.SettingOf(key.Real); row.Followed && !slices.Contains(all, key) {
 			all = append(all, key)
-		}
-	}
-	return all
-}
-
-// ignoredInLink returns the names that a link had in place of keys, unless their values have been edited since.
-func (s *Scenario) ignoredInLink() (all []IgnoredKey) {
-	if s.Input.link == nil {
-		return nil
-	}
-	for _, t := range s.Input.link.topics {
-		for _, p := range writtenNames(t) {
-			r, _ := notation.Read(p.Key, p.Value)
-			if key := notation.RealKey(p.Key, r.Key); key != "" && t.Settings.Get(r.Key) == p.Value {
-				all = append(all, IgnoredKey{p.Key, key, true})
-			}
-		}
-	}
-	return all
-}
-
-// writtenNames returns the names of [notation.WrittenOption], with the values that they gave their keys.
-func writtenNames(t link.FurtherTopic) (all conf.Edits) {
-	for written := range strings.SplitSeq(t.Origins.Get(notation.WrittenOption), "/") {
-		if name, value, isPair := strings.Cut(written, ":"); isPair {
-			all = append(all, conf.Edit{Key: name, Value: value})
 		}
 	}
 	return all

@@ -38,8 +38,8 @@ func (d Disks) listedSizes() (key string, items []string, sizes []units.Bytes) {
 		return "", nil, nil
 	}
 	key, list := "log.dirs", d.Scenario.Input.Settings.Get("log.dirs")
-	if _, sizes = cluster.CutDirSizes(list); sizes == nil && d.Scenario.Input.Document != nil {
-		key, list = "disk", d.Scenario.Input.Document.Cluster.Get("disk")
+	if _, sizes = cluster.CutDirSizes(list); sizes == nil {
+		key, list = "disk", d.Scenario.Input.ListedDisks()
 		sizes = planfile.DiskSizes(list)
 	}
 	if sizes == nil || slices.Contains(sizes, 0) {

@@ -61,7 +61,7 @@ func (w words) unbounded(t search.GrowingTopic, simulated units.Millis) *cluster
 	case search.DistantSizeLimit:
 		mistake.Text = fmt.Sprintf("topic %q does not reach retention.bytes in the time that can be simulated; set retention.ms, %s", t.Name, orHorizon)
 	case search.NoRetention:
-		if w.problem.Input.IsPlan { // its form has a field for the horizon
+		if w.problem.Input.HasForm { // its form has a field for the horizon
 			mistake.Text = fmt.Sprintf("topic %q grows without limit, by %s per day with replicas; enter the time to plan for (horizon), such as 3y, or limit the retention", t.Name, w.size(t.PerDay))
 			break
 		}

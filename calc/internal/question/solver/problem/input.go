@@ -12,8 +12,8 @@ import (
 
 // Input is what the solver needs to know about the user's input, beside the cluster that it describes.
 type Input struct {
+	scenario.Conventions
 	IsChange        bool // it is compared with today's cluster
-	IsPlan          bool // it is a saved plan, or the page's form
 	IsObserved      bool // its files include a snapshot or listings of a running cluster
 	HasFiles        bool
 	HasTotalStorage bool // it has the storage of all brokers together
@@ -33,7 +33,7 @@ type Input struct {
 func inputOf(s *scenario.Scenario) Input {
 	in := &s.Input
 	return Input{
-		IsChange: in.IsCompared(), IsPlan: in.Document != nil, IsObserved: cluster.Observed(in.Inventory) != nil, HasFiles: len(in.Files) > 0,
+		IsChange: in.IsCompared(), Conventions: in.Conventions, IsObserved: cluster.Observed(in.Inventory) != nil, HasFiles: len(in.Files) > 0,
 		HasTotalStorage: in.HasTotalStorage(), ListsLevels: in.UsedLevels() != nil,
 		ServiceID: in.ServiceID, LeastBrokers: in.LeastBrokers, LargestListed: in.LargestListed, Settings: in.Settings, Assumed: in.Assumed,
 		Added: in.AddedTopics(), Paused: cluster.PausedTopics(in.Inventory), IsDiskUsage: in.IsDiskUsage,

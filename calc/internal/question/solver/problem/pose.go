@@ -34,7 +34,7 @@ func Pose(in *scenario.Scenario, q Question, meter *progress.Meter) (*Problem, e
 	p.Input = inputOf(read)
 	// If the user has chosen no service and the files name a managed one, the question is asked again for that service. A plan has its own
 	// setting for the service, which its files must not override.
-	if p.Input.ServiceID == "" && !p.Input.IsPlan && suitsServiceOfFiles(c, q) {
+	if p.Input.ServiceID == "" && !p.Input.NamesService && suitsServiceOfFiles(c, q) {
 		return Pose(onService(in, c.Service.Offer.ID), q, meter)
 	}
 	p.takeService(c)

@@ -14,7 +14,7 @@ import (
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
 func (p *Problem) hasOwn(t *cluster.Topic, key string) bool {
-	return p.hasTyped(t, key) && !p.Input.IsPlan
+	return p.hasTyped(t, key) && !p.Input.HasRows
 }
 
 // hasTyped reports whether the input has a key with the name of a topic.
