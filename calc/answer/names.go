@@ -3,6 +3,7 @@ package answer
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
+	"github.com/partsize/partsize/calc/internal/load/observe"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 )
 
@@ -25,3 +26,6 @@ func KeyOf(name string) string {
 	}
 	return name
 }
+
+// FileOf returns the file in the name of one of its outputs, such as out.txt for "out.txt (on kafka-1) (from line 12)".
+func FileOf(output string) string { return observe.FileOf(output) }

@@ -25,19 +25,14 @@ func FileName(f File) string {
 	return Clip(OriginalName(f))
 }
 
-// FurtherPaste is the name of a pasted text that cannot follow the first one.
+// FurtherPaste is the name of a pasted text that cannot follow the first one. Saved plans have only this name to tell a paste from a
+// file, so it is permanent, and not translated.
 //
 //text:no
 const FurtherPaste = "Pasted text"
 
 // OriginalName returns the name under which a file was added. A saved plan has each output of a file under a name that starts with it.
-//
-//text:no
-func OriginalName(f File) string {
-	name, _, _ := strings.Cut(f.Name, " (from line ")
-	name, _, _ = strings.Cut(name, " (on ")
-	return name
-}
+func OriginalName(f File) string { return answer.FileOf(f.Name) }
 
 // IsExtract reports whether a file has what a saved plan keeps of an output. No text can follow that.
 //
