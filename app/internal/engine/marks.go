@@ -24,16 +24,10 @@ var places = map[string]string{
 	"TOPIC:topic.keys":    "the number of keys in the table of topics",
 }
 
-// fieldsAndButtons rewords the settings that the form of a change shows without their keys.
-var fieldsAndButtons = strings.NewReplacer(
-	"but disk.used shows", "but the disks hold",
-	"If some topics keep less, add today=steady-state", "If it is not, select “Some topics keep less”",
-)
-
-// forPage replaces the arguments of the CLI with their places on the page.
+// forPage replaces the arguments of the CLI with their places on the page. It reads only their notation, which is the same in every language.
 func forPage(text string) string {
 	var b strings.Builder
-	for _, span := range answer.Marks(fieldsAndButtons.Replace(core.Printable(text))) {
+	for _, span := range answer.Marks(core.Printable(text)) {
 		if span.Key && span.Text == view.MaxDiskKey { // its field shows no key
 			span.Text = "“" + view.MaxDiskLabel + "”"
 		}

@@ -59,6 +59,8 @@ type Options struct {
 	Day string
 	// DayOfFigures is the date on which today's figures were entered, or "" for Day. A scan has its own.
 	DayOfFigures string
+	// InForm reports that the answer is shown beside the page's form, so a sentence may name its controls.
+	InForm bool
 
 	// FieldOfLink names the part of a link that has a problem. It is nil unless the plan was read from a link.
 	FieldOfLink func(*cluster.Problem) string
