@@ -85,8 +85,8 @@ func (b *backend) Send(r view.Request) {
 		b.store.Receive(r, response)
 		return
 	}
-	onTop := !r.Background || r.Panel == view.BriefPanel.Name
-	inTime := func(int) bool { return !app.IsClient || onTop && time.Now().Before(b.deadline) }
+	isOnFirstScreen := !r.Background || r.Panel == view.BriefPanel.Name
+	inTime := func(int) bool { return !app.IsClient || isOnFirstScreen && time.Now().Before(b.deadline) }
 	if b.direct != nil && inTime(0) {
 		if response := b.direct.Handle(r, inTime); !response.Canceled {
 			if !app.IsClient {

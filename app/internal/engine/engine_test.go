@@ -55,18 +55,18 @@ func get[T any](p *page, panel view.Panel[T], changes ...func(*view.Request)) *T
 	for _, change := range changes {
 		change(&r)
 	}
-	return completed(p.t, p.Use(panel, r).Data, func() *view.Plan { return p.Use(view.PlanFixesPanel, r).Data })
+	return completed(p.t, p.Use(panel, r).Data, func() *view.PlanAnswer { return p.Use(view.PlanFixesPanel, r).Data })
 }
 
 // completed returns the whole answer in place of a plan's verdict, as the page does. The late parts must not change the verdict.
-func completed[T any](t *testing.T, data *T, ask func() *view.Plan) *T {
+func completed[T any](t *testing.T, data *T, ask func() *view.PlanAnswer) *T {
 	t.Helper()
-	first, isPlan := any(data).(*view.Plan)
+	first, isPlan := any(data).(*view.PlanAnswer)
 	if !isPlan || !first.LacksFixes {
 		return data
 	}
 	whole := ask()
-	verdict := func(p *view.Plan) []any { return []any{p.Status, p.Level, p.Headline, p.Solved, p.LeadsBalanced} }
+	verdict := func(p *view.PlanAnswer) []any { return []any{p.Status, p.Level, p.Headline, p.Solved, p.LeadsBalanced} }
 	assert.Equal(t, verdict(whole), verdict(first), "the first response has the verdict of the whole answer")
 	return any(whole).(*T)
 }

@@ -28,7 +28,7 @@ var courseLabels = map[sizing.Kind]string{
 var courseHeights = []float64{212, 320, 396}
 
 // addCourse adds the deciding case of a change over time, and today's throughputs.
-func (j *job) addCourse(v *view.Plan, p *planned, c answer.PlanCase) {
+func (j *job) addCourse(v *view.PlanAnswer, p *planned, c answer.PlanCase) {
 	v.Course = &view.Course{Label: courseLabels[c.Kind], IsRough: c.Change.HasRoughDates()}
 	if j.Plan.Grows() || view.HasDiskGrowth(j.Plan) || j.Plan.Cluster.Get("horizon") != "" {
 		v.Course.Period = plannedTime(c)
@@ -70,7 +70,7 @@ func (j *job) rateUnits(p *planned) answer.Units {
 }
 
 // matchRatesToToday states each simulated throughput in today's units, and per day if today's is, so that the two can be compared.
-func (j *job) matchRatesToToday(v *view.Plan, p *planned) {
+func (j *job) matchRatesToToday(v *view.PlanAnswer, p *planned) {
 	change, rows, sizeUnits := view.ChangeOf(j.Plan), rowsByName(j.Plan), j.rateUnits(p)
 	for _, t := range p.plan.Topics {
 		row, hasRow := rows[t.Name]
@@ -86,7 +86,7 @@ func (j *job) matchRatesToToday(v *view.Plan, p *planned) {
 	}
 }
 
-func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]units.ByteRate) {
+func (j *job) addRatesToday(v *view.PlanAnswer, p *planned, rates map[string]units.ByteRate) {
 	var total units.ByteRate
 	sizeUnits := j.rateUnits(p)
 	for name, rate := range rates {
@@ -100,7 +100,7 @@ func (j *job) addRatesToday(v *view.Plan, p *planned, rates map[string]units.Byt
 }
 
 // addMeasured adds what the files of a plan show of today.
-func (j *job) addMeasured(v *view.Plan, p *planned) {
+func (j *job) addMeasured(v *view.PlanAnswer, p *planned) {
 	if len(j.Plan.Today) == 0 || p.plan == nil {
 		return
 	}
@@ -139,7 +139,7 @@ func (j *job) solvedFields(p *planned) view.Pairs {
 }
 
 // addConditions adds what the user can confirm or enter to make the answer to a change more exact.
-func (j *job) addConditions(v *view.Plan, p *planned) {
+func (j *job) addConditions(v *view.PlanAnswer, p *planned) {
 	b := p.answer.Brief()
 	v.IfSteady, v.MayBeMixed = b.IfSteady, b.MayBeMixed
 	hasOtherGap := slices.ContainsFunc(b.Gaps, func(g answer.Gap) bool { return g.Decides && !g.IfSteady })

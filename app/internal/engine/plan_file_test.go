@@ -33,11 +33,11 @@ func panelOf[T any](t *testing.T, panel view.Panel[T], d view.Document) (data T)
 	response := (&engine.Engine{ReadAll: readAll}).Handle(view.Request{Panel: panel.Name, Plan: &d, Files: d.Files}, func(int) bool { return true })
 	require.Empty(t, response.Error)
 	require.NoError(t, view.DecodeData(response.Data, &data))
-	return *completed(t, &data, func() *view.Plan { return new(panelOf(t, view.PlanFixesPanel, d)) })
+	return *completed(t, &data, func() *view.PlanAnswer { return new(panelOf(t, view.PlanFixesPanel, d)) })
 }
 
 // savedAnswer returns the page's answer, and checks that the saved file has the same one, or none either.
-func savedAnswer(t *testing.T, d view.Document) view.Plan {
+func savedAnswer(t *testing.T, d view.Document) view.PlanAnswer {
 	t.Helper()
 	shown, file := panelOf(t, view.PlanFixesPanel, d), view.EncodeDocument(d)
 	saved := answer.Load(answer.Input{Files: []view.File{{Name: "plan.json", Data: file}}})

@@ -12,7 +12,7 @@ import (
 
 // addLosses takes the ticks from the cases of an answer that deletes records of running topics, and offers to keep them. today has their
 // settings as they are. It also warns of entered retentions that the answer would lower.
-func (j *job) addLosses(v *view.Plan, today view.Pairs) {
+func (j *job) addLosses(v *view.PlanAnswer, today view.Pairs) {
 	j.warnOfShortened(v)
 	if len(today) == 0 {
 		return

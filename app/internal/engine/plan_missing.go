@@ -46,9 +46,9 @@ func (j *job) lacksDisk() bool {
 }
 
 // askFor returns the request for a missing value, with what is known without it.
-func (j *job) askFor(key string) view.Plan {
+func (j *job) askFor(key string) view.PlanAnswer {
 	question, field := j.request(key)
-	v := view.Plan{Incomplete: true, Missing: field, Topics: map[string]view.TopicResult{},
+	v := view.PlanAnswer{Incomplete: true, Missing: field, Topics: map[string]view.TopicResult{},
 		Brief: view.Brief{Headline: view.Plain(question), Question: view.Plain(dependsOnIt[j.Plan.Question])}}
 
 	d := *j.Plan
@@ -74,7 +74,7 @@ func (j *job) askFor(key string) view.Plan {
 }
 
 // addTopicSum adds the part of a breakdown that does not depend on the disks.
-func addTopicSum(v *view.Plan, lines []answer.PlanLine) {
+func addTopicSum(v *view.PlanAnswer, lines []answer.PlanLine) {
 	end := slices.IndexFunc(lines, func(l answer.PlanLine) bool { return l.Kind == "average" })
 	if end < 1 {
 		return
@@ -91,7 +91,7 @@ func addTopicSum(v *view.Plan, lines []answer.PlanLine) {
 }
 
 // askForDisk adds the field for the size to an answer that has only the usage.
-func (j *job) askForDisk(v *view.Plan, p *planned) {
+func (j *job) askForDisk(v *view.PlanAnswer, p *planned) {
 	_, field := j.request("disk")
 	asksForIt := func(g view.Gap) bool { return len(g.Actions) > 0 && g.Actions[0].Key == field.Key }
 	isUnsized := p.plan != nil && p.plan.Cases[0].Percent == "" || slices.ContainsFunc(v.Gaps, asksForIt)

@@ -51,7 +51,7 @@ func (j *job) withoutExpectedWarnings(read *inventory.Inventory) *inventory.Inve
 }
 
 // addMoves says what must move in a running cluster before its answer holds.
-func (j *job) addMoves(v *view.Plan, p *planned) {
+func (j *job) addMoves(v *view.PlanAnswer, p *planned) {
 	v.Actions = append(v.Actions, view.Action{Label: "Export the moves…", Act: view.ActExport, Value: view.ExportMoves})
 	v.Placement = view.Plain("This holds only after you have moved the replicas.")
 	if p.target != "" {
@@ -79,7 +79,7 @@ func (j *job) addMoves(v *view.Plan, p *planned) {
 }
 
 // addRemovedBrokers adds the brokers of the files that the answer lacks, and the others.
-func addRemovedBrokers(v *view.Plan, p *planned) {
+func addRemovedBrokers(v *view.PlanAnswer, p *planned) {
 	files, remains := p.scenario.Inventory(), map[int32]bool{}
 	for _, dir := range files.LogDirs {
 		remains[dir.Broker] = false
@@ -104,13 +104,13 @@ func addRemovedBrokers(v *view.Plan, p *planned) {
 }
 
 // hasOnlySizes reports whether the files have nothing but today's sizes, and those fit.
-func hasOnlySizes(v *view.Plan, p *planned) bool {
+func hasOnlySizes(v *view.PlanAnswer, p *planned) bool {
 	hasRate := func(t answer.PlanTopic) bool { return t.Rate > 0 }
 	return v.Status == "unknown" && levels[p.plan.Cases[0].Status] == view.OK && !slices.ContainsFunc(p.plan.Topics, hasRate)
 }
 
 // leadWithDrop makes the effect of the moves the headline.
-func leadWithDrop(v *view.Plan, p *planned) {
+func leadWithDrop(v *view.PlanAnswer, p *planned) {
 	if len(v.Placements) != 2 {
 		return
 	}

@@ -7,7 +7,7 @@ import (
 
 // askForLoads marks the empty throughputs of the topics that files only declare. If no topic has one, the levels would be those of
 // empty disks, so they are left out.
-func (j *job) askForLoads(v *view.Plan) {
+func (j *job) askForLoads(v *view.PlanAnswer) {
 	change := view.ChangeOf(j.Plan)
 	if j.Plan.Extracts == nil || v.Status == answer.StatusOK || view.HasVolume(j.Plan.Cluster) {
 		return

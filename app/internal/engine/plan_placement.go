@@ -37,7 +37,7 @@ type placing struct {
 }
 
 // addPlacements adds the figure of each placement, and the ways to the balanced one.
-func (j *job) addPlacements(v *view.Plan, p *planned) {
+func (j *job) addPlacements(v *view.PlanAnswer, p *planned) {
 	how := j.findPlacing(v, p)
 	for _, placement := range p.plan.Placements {
 		if how.hasChoice {
@@ -57,7 +57,7 @@ func (j *job) addPlacements(v *view.Plan, p *planned) {
 }
 
 // findPlacing returns how the replicas are placed. If the quick answer has left out placements that its headline may compare, it asks for them.
-func (j *job) findPlacing(v *view.Plan, p *planned) placing {
+func (j *job) findPlacing(v *view.PlanAnswer, p *planned) placing {
 	unset := view.Document{Question: j.Plan.Question, Cluster: j.Plan.Cluster.Without(view.PlacementKey), Today: j.Plan.Today}
 	how := placing{
 		isRunning:  len(j.Files) > 0 && showsReplicas(p.scenario.Inventory()),
@@ -79,7 +79,7 @@ func (j *job) findPlacing(v *view.Plan, p *planned) placing {
 }
 
 // addWayToBalance adds the moves of a running cluster, or the commands that create balanced topics in a new one.
-func (j *job) addWayToBalance(v *view.Plan, p *planned, how placing) {
+func (j *job) addWayToBalance(v *view.PlanAnswer, p *planned, how placing) {
 	switch {
 	case how.isRunning && (how.isBalanced || p.scenario.MovesReplicas()):
 		j.addMoves(v, p)
@@ -97,7 +97,7 @@ func (j *job) addWayToBalance(v *view.Plan, p *planned, how placing) {
 }
 
 // compareBrokerCounts shows that the solved number of brokers depends on the placement.
-func (j *job) compareBrokerCounts(v *view.Plan, p *planned, how placing) {
+func (j *job) compareBrokerCounts(v *view.PlanAnswer, p *planned, how placing) {
 	switch {
 	case p.plan.Unbalanced != nil:
 		j.addUnbalanced(v, p)
@@ -112,7 +112,7 @@ func (j *job) compareBrokerCounts(v *view.Plan, p *planned, how placing) {
 }
 
 // addMorePartitions adds the offer of more partitions, which replaces the fixes for the same fields.
-func (j *job) addMorePartitions(v *view.Plan, p *planned, how placing) {
+func (j *job) addMorePartitions(v *view.PlanAnswer, p *planned, how placing) {
 	offer := p.plan.MorePartitions
 	if offer == nil {
 		return
@@ -130,12 +130,12 @@ func (j *job) addMorePartitions(v *view.Plan, p *planned, how placing) {
 }
 
 // addUnbalanced adds the balanced number of brokers under Kafka's placement. The switch then compares how full they get.
-func (j *job) addUnbalanced(v *view.Plan, p *planned) {
+func (j *job) addUnbalanced(v *view.PlanAnswer, p *planned) {
 	other := *p
 	other.plan = p.plan.Unbalanced
 	other.plan.Cases = slices.DeleteFunc(other.plan.Cases, func(c answer.PlanCase) bool { return c.Kind != sizing.Normal && !c.Deciding })
 	j.sortAsRows(other.plan)
-	drawn := view.Plan{Topics: map[string]view.TopicResult{}}
+	drawn := view.PlanAnswer{Topics: map[string]view.TopicResult{}}
 	j.addDisks(&drawn, &other)
 	v.Unbalanced = &view.Drawn{Cases: drawn.Cases, Breakdown: drawn.Breakdown}
 	v.Unbalanced.Placement = view.Plain("Kafka places replicas without regard to their size.")

@@ -10,7 +10,7 @@ import (
 
 // This file has what an answer adds to the table of topics.
 
-// rankRows returns the rows in the order of [view.Plan.Ranking]. plan may be nil.
+// rankRows returns the rows in the order of [view.PlanAnswer.Ranking]. plan may be nil.
 func (j *job) rankRows(results map[string]view.TopicResult, plan *answer.Plan) []int {
 	ranks := map[string]int{}
 	if plan != nil {

@@ -12,7 +12,7 @@ import (
 
 // keepScanForecast leaves a cluster that fills up with the headline and the chart of its scan, until something is tried. They have
 // the range of dates that the measured traffic allows, of which a plan follows only the middle.
-func (j *job) keepScanForecast(v *view.Plan, p *planned) {
+func (j *job) keepScanForecast(v *view.PlanAnswer, p *planned) {
 	if !j.mayKeepScanForecast() || p.target != "" || v.Course != nil || v.Level != view.Error {
 		return
 	}

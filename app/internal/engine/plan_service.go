@@ -15,7 +15,7 @@ import (
 )
 
 // addService adds the rules of a service that have something to say and, unless it has disks per broker, its picture.
-func (j *job) addService(v *view.Plan, a *answer.Answer) {
+func (j *job) addService(v *view.PlanAnswer, a *answer.Answer) {
 	const mostFindings = 50
 	verdicts, isOne := a.Detail.([]provider.Verdict)
 	if !isOne {
@@ -56,7 +56,7 @@ func (j *job) storageSum(p *planned) []view.SumLine {
 }
 
 // addCourseOfInstance draws the storage of an instance from today, with disk.growth or a change, and reports whether the plan has such a curve.
-func (j *job) addCourseOfInstance(v *view.Plan) bool {
+func (j *job) addCourseOfInstance(v *view.PlanAnswer) bool {
 	d := *j.Plan
 	if d.Cluster.Get(view.DiskGrowth) == "" && d.Baseline == nil {
 		return false
@@ -77,7 +77,7 @@ func (j *job) addCourseOfInstance(v *view.Plan) bool {
 }
 
 // addUsage draws the disk of an instance that deletes by disk usage.
-func addUsage(v *view.Plan, i *answer.Instance) {
+func addUsage(v *view.PlanAnswer, i *answer.Instance) {
 	d := i.Disk
 	plot := report.DiskLevels(d)
 	v.Usage = &view.Plot{Title: "Disk usage of the instance", Sentence: withStrongFigures(plot.Summary), Chart: chart.Thresholds(&plot)}

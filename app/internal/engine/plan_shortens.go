@@ -12,7 +12,7 @@ import (
 )
 
 // warnOfShortened names the topics whose entered retention the solution for all topics would lower, before the user enters it.
-func (j *job) warnOfShortened(v *view.Plan) {
+func (j *job) warnOfShortened(v *view.PlanAnswer) {
 	const mostNamed = 5
 	if len(j.Plan.Topics) < 2 || j.Plan.ChosenRow() != view.ClusterRow || j.Plan.Baseline != nil { // the headline of a change names the loss
 		return

@@ -56,8 +56,8 @@ func (j *job) undeclaredBrokers() (fields []string) {
 }
 
 // askForToday returns the request for [job.missingToday].
-func (j *job) askForToday(fields []string) view.Plan {
-	v := view.Plan{Incomplete: true,
+func (j *job) askForToday(fields []string) view.PlanAnswer {
+	v := view.PlanAnswer{Incomplete: true,
 		Headline: view.Plain("Enter your cluster as it is today")}
 	if j.Plan.Baseline == nil {
 		_, files := j.observed(nil)
@@ -181,14 +181,14 @@ func (j *job) fieldOfToday(g answer.Gap) string {
 }
 
 // askForValues returns the request for [job.neededToday], with the picture of today in place of one that rests on a guess.
-func (j *job) askForValues(fields []string) view.Plan {
+func (j *job) askForValues(fields []string) view.PlanAnswer {
 	defer func(plan *view.Document) { j.Plan = plan }(j.Plan)
 	j.Plan = new(j.unchanged())
-	v := view.Plan{Topics: map[string]view.TopicResult{}}
+	v := view.PlanAnswer{Topics: map[string]view.TopicResult{}}
 	if p, _ := j.askPlan(); p != nil && p.plan != nil {
 		j.addDisks(&v, p)
 	}
 	_, key := view.ParseField(fields[0])
 	brief := view.Brief{Headline: view.Plain(questionsAboutToday[key].question), Question: view.Plain(questionsAboutToday[key].reason)}
-	return view.Plan{Brief: brief, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
+	return view.PlanAnswer{Brief: brief, Incomplete: true, Needed: fields, Course: v.Course, UsageToday: v.UsageToday}
 }

@@ -108,7 +108,7 @@ func inGB(t *testing.T, size string) float64 {
 var copiedBytes = regexp.MustCompile(`copies (?:at least|about) ([\d.]+ \w*B)`)
 
 // checkCopied reports whether an answer has the bytes to copy.
-func (d listedDisks) checkCopied(t *testing.T, v *view.Plan) bool {
+func (d listedDisks) checkCopied(t *testing.T, v *view.PlanAnswer) bool {
 	match := copiedBytes.FindStringSubmatch(plain(slices.Concat(v.Causes, v.Details)...))
 	if match != nil {
 		assert.InEpsilon(t, d.copied(), inGB(t, match[1]), 0.015, "the bytes to copy")

@@ -49,7 +49,7 @@ func (j *job) reportPlan(r *answer.Report) *answer.Answer {
 	if problems != nil {
 		return nil
 	}
-	shown := view.Plan{Solved: j.solvedFields(p)}
+	shown := view.PlanAnswer{Solved: j.solvedFields(p)}
 	j.warnOfShortened(&shown)
 	for _, notice := range shown.Notices {
 		r.Notices = append(r.Notices, notice.Text.String())
@@ -90,7 +90,7 @@ func (j *job) reportOfScanForecast(written time.Time) string {
 	if !j.mayKeepScanForecast() {
 		return ""
 	}
-	if shown := j.plan(); shown.Course == nil || shown.Course.Scanned == nil {
+	if shown := j.answerPlan(); shown.Course == nil || shown.Course.Scanned == nil {
 		return ""
 	}
 	j.Settings, j.Options = j.settingsOfScan(), j.Options.Only(view.RunningNow).With(view.ReportDay, written.Format(time.DateOnly))

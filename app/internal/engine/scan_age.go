@@ -42,7 +42,7 @@ func (j *job) nameStart(plan *answer.Plan) {
 }
 
 // addScanAge puts the warning about an old scan before the other notices of a plan.
-func (j *job) addScanAge(v *view.Plan, a *answer.Answer) {
+func (j *job) addScanAge(v *view.PlanAnswer, a *answer.Answer) {
 	if v.Course != nil && v.Course.Scanned != nil { // the scan's own headline has the dates
 		a = nil
 	}

@@ -18,7 +18,7 @@ import (
 func (p *page) show(name string) { p.Open(view.Fragment(p.Scenario().WithView(name))) }
 
 // in returns the plan for one of its questions.
-func (p *page) in(name string) *view.Plan {
+func (p *page) in(name string) *view.PlanAnswer {
 	p.show(name)
 	return p.plan()
 }

@@ -111,9 +111,9 @@ func (h *Handover) reopenLog(row int, name string, edits view.Pairs) {
 }
 
 // PlanOfLog returns the answer of the plan that the open log belongs to. It has no data for any other log.
-func (h *Handover) PlanOfLog() Result[view.Plan] {
+func (h *Handover) PlanOfLog() Result[view.PlanAnswer] {
 	if !h.partition.showsPlannedTopic() {
-		return Result[view.Plan]{}
+		return Result[view.PlanAnswer]{}
 	}
 	return h.store.Use(view.PlanPanel, h.plan.Request())
 }

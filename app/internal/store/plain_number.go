@@ -57,9 +57,9 @@ type typing struct {
 	lender      string // the text of another field that has that unit, or ""
 }
 
-// Typed returns the value that a text in a field stands for. key is the field's setting. shown are the texts that may have its
+// ReadTyped returns the value that a text in a field stands for. key is the field's setting. shown are the texts that may have its
 // unit, such as its value and its placeholder. They count only for the first key, so the unit survives deleting them.
-func (s *Store) Typed(field, key, text string, shown ...string) string {
+func (s *Store) ReadTyped(field, key, text string, shown ...string) string {
 	t := &s.typing
 	if t.field != field {
 		*t = typing{field: field}
@@ -96,7 +96,7 @@ func nearestUnit(text, unit, lender string) string {
 	return unit
 }
 
-// EndTyping makes the next call of [Store.Typed] start from what its field shows.
+// EndTyping makes the next call of [Store.ReadTyped] start from what its field shows.
 func (s *Store) EndTyping() { s.typing = typing{} }
 
 // Completed returns a plain number with a unit, or with the usual one of its setting if unit is "". A size that stands for a
@@ -266,10 +266,10 @@ func sizeOf(unit string) units.Bytes {
 	return size
 }
 
-// TypedUsage is [Store.Typed] for the usage of today's fullest disk. A plain number over a size may be a size or a percentage, and gets
+// ReadTypedUsage is [Store.ReadTyped] for the usage of today's fullest disk. A plain number over a size may be a size or a percentage, and gets
 // the fuller reading. disk is the size of that disk, or "" for the one in the plan.
-func (s *Store) TypedUsage(field, text, disk string, shown ...string) string {
-	asSize, asShare := s.Typed(field, view.UsedKey, text, shown...), Completed(view.UsedKey, text, "")
+func (s *Store) ReadTypedUsage(field, text, disk string, shown ...string) string {
+	asSize, asShare := s.ReadTyped(field, view.UsedKey, text, shown...), Completed(view.UsedKey, text, "")
 	used, err := units.ParseBytes(asSize)
 	percent, _ := positiveNumber(text)
 	if err != nil || percent == 0 || percent > 100 {
@@ -278,7 +278,7 @@ func (s *Store) TypedUsage(field, text, disk string, shown ...string) string {
 	if percent < 1 { // a fraction
 		percent *= 100
 	}
-	if disk == "" && s.Plan.Document != nil {
+	if disk == "" {
 		disk = cmp.Or(s.Plan.Document.Baseline, s.Plan.Document).Cluster.Get("disk")
 	}
 	size, err := units.ParseBytes(disk)

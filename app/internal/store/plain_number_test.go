@@ -61,20 +61,20 @@ func TestPlainNumberKeepsTheUnitThatTheFieldShowed(t *testing.T) {
 		{PeakHours, "1h", "4", "4"},
 		{"overrides", "retention.ms=7d", "3", "3"},
 	} {
-		assert.Equal(t, c.want, New(nil).Typed("field", c.key, c.typed, c.shown), "%+v", c)
+		assert.Equal(t, c.want, New(nil).ReadTyped("field", c.key, c.typed, c.shown), "%+v", c)
 	}
 }
 
 func TestUnitSurvivesDeletingKeyByKey(t *testing.T) {
 	s := New(nil)
 	for _, text := range []string{"5mi", "5m", "5", "", "3"} {
-		s.Typed("field", "segment.ms", text, "5min")
+		s.ReadTyped("field", "segment.ms", text, "5min")
 	}
-	assert.Equal(t, "30min", s.Typed("field", "segment.ms", "30", "3min"))
-	s.Typed("field", "segment.ms", "30h")
-	assert.Equal(t, "2h", s.Typed("field", "segment.ms", "2"), "the unit that was typed last")
+	assert.Equal(t, "30min", s.ReadTyped("field", "segment.ms", "30", "3min"))
+	s.ReadTyped("field", "segment.ms", "30h")
+	assert.Equal(t, "2h", s.ReadTyped("field", "segment.ms", "2"), "the unit that was typed last")
 	s.EndTyping()
-	assert.Equal(t, "2d", s.Typed("field", "segment.ms", "2", "", "7d"), "the placeholder")
+	assert.Equal(t, "2d", s.ReadTyped("field", "segment.ms", "2", "", "7d"), "the placeholder")
 }
 
 func TestAThroughputBorrowsTheUnitInWhichItIsNearest(t *testing.T) {
@@ -89,12 +89,12 @@ func TestAThroughputBorrowsTheUnitInWhichItIsNearest(t *testing.T) {
 	} {
 		s, got := New(nil), ""
 		for i := range c.typed {
-			got = s.Typed("field", PerTopic, c.typed[:i+1], "", c.above)
+			got = s.ReadTyped("field", PerTopic, c.typed[:i+1], "", c.above)
 		}
 		assert.Equal(t, c.want, got, "%+v", c)
 	}
 	s := New(nil)
-	s.Typed("field", PerTopic, "3kB/s", "", "500kB/s")
-	assert.Equal(t, "2kB/s", s.Typed("field", PerTopic, "2"), "the unit was typed")
-	assert.Equal(t, "2kB/s", New(nil).Typed("field", PerTopic, "2", "500kB/s"), "the field's own")
+	s.ReadTyped("field", PerTopic, "3kB/s", "", "500kB/s")
+	assert.Equal(t, "2kB/s", s.ReadTyped("field", PerTopic, "2"), "the unit was typed")
+	assert.Equal(t, "2kB/s", New(nil).ReadTyped("field", PerTopic, "2", "500kB/s"), "the field's own")
 }

@@ -64,10 +64,10 @@ func (t *PlanTab) Request() view.Request {
 }
 
 // ShownAnswer returns the answer that the current render has used, or an empty one. It is stale until it is whole.
-func (t *PlanTab) ShownAnswer() Result[view.Plan] {
+func (t *PlanTab) ShownAnswer() Result[view.PlanAnswer] {
 	shown := t.store.Shown(view.PlanPanel)
 	if shown.Data == nil {
-		shown.Data = &view.Plan{}
+		shown.Data = &view.PlanAnswer{}
 	}
 	if whole := t.store.Shown(view.PlanFixesPanel); whole.Data != nil && !whole.Stale {
 		return whole
@@ -201,7 +201,7 @@ func (t *PlanTab) Enter(field, text string) {
 func (t *PlanTab) enter(plan *view.Document, field, text string) {
 	row, key := view.ParseField(field)
 	switch isChange := view.IsChange(plan); {
-	case !isChange && isMeasured(plan, field, text):
+	case !isChange && restoresMeasurement(plan, field, text):
 		text = ""
 	case !isChange || t.store.IsLocked(key) || row >= len(view.TopicsOf(plan)):
 	case key == view.NameKey:
@@ -217,8 +217,8 @@ func (t *PlanTab) enter(plan *view.Document, field, text string) {
 	t.setFields(plan, view.Pairs{{Key: field, Value: text}})
 }
 
-// isMeasured reports whether a text restores the value that the files show for a field, so that it is a measurement again.
-func isMeasured(plan *view.Document, field, text string) bool {
+// restoresMeasurement reports whether a text restores the value that the files show for a field, so that it is a measurement again.
+func restoresMeasurement(plan *view.Document, field, text string) bool {
 	row, key := view.ParseField(field)
 	if row == view.ClusterRow {
 		return SameText(text, plan.Today.Get(key))

@@ -338,7 +338,7 @@ func (t *PlanTab) asRunning(plan *view.Document, row int) view.Row {
 	if !change.Exists(row) {
 		return topic
 	}
-	result := cmp.Or(t.store.latest(view.PlanPanel), &view.Plan{}).Topics[topic.Label()]
+	result := cmp.Or(t.store.latest(view.PlanPanel), &view.PlanAnswer{}).Topics[topic.Label()]
 	if change.IsTyped() {
 		topic.Today = link.Override(plan.Baseline.Cluster.Only(view.AllTopicsKeys...), change.Today(row))
 		topic.Settings = differences(topic.Today, link.Override(plan.Cluster.Only(view.AllTopicsKeys...), topic.Settings))

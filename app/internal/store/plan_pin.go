@@ -20,7 +20,7 @@ type storedPin struct {
 }
 
 // PinAnswer pins the answer to the open plan. The pin outlasts a reload, unless the plan is that of a running cluster.
-func (t *PlanTab) PinAnswer(answer *view.Plan) {
+func (t *PlanTab) PinAnswer(answer *view.PlanAnswer) {
 	t.Unpin()
 	t.Pin = &Pin{t.Document, answer.Headline.String(), map[string]string{}}
 	for _, c := range answer.Cases {

@@ -65,9 +65,9 @@ func (t *PlanTab) NewStep(kind, day string) link.Step {
 	return step
 }
 
-// movable returns [view.Plan.Movable] of the last answer, because only that knows where the replicas are.
+// movable returns [view.PlanAnswer.Movable] of the last answer, because only that knows where the replicas are.
 func (t *PlanTab) movable() []string {
-	return cmp.Or(t.store.latest(view.PlanPanel), &view.Plan{}).Movable
+	return cmp.Or(t.store.latest(view.PlanPanel), &view.PlanAnswer{}).Movable
 }
 
 // topicsWithScheduled returns the rows of the plan, and one for each topic that a scheduled change creates.

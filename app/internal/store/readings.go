@@ -18,7 +18,7 @@ func Readings(field, text string) []string {
 	if key == view.UsedKey { // only a size can be ambiguous there
 		key = "disk"
 	}
-	if key == view.DiskGrowth && link.Readings("disk", text) != nil { // a size without a period is per day, as in [Store.Typed]
+	if key == view.DiskGrowth && link.Readings("disk", text) != nil { // a size without a period is per day, as in [Store.ReadTyped]
 		text += "/day" //text:no
 	}
 	return link.Readings(key, text)

@@ -49,5 +49,5 @@ func (p *Page) Unsubmitted(key string) view.Pairs {
 	if strings.TrimSpace(text) == "" {
 		return nil
 	}
-	return view.Pairs{{Key: key, Value: p.Store.Typed(ElementID(key), key, text)}}
+	return view.Pairs{{Key: key, Value: p.Store.ReadTyped(ElementID(key), key, text)}}
 }

@@ -201,8 +201,8 @@ func (p *Page) RenderAfterTyping() {
 	p.Debounce("typing", pause, func() {})
 }
 
-// Postpones calls the handler of an event, and reports whether that has postponed the render.
-func (p *Page) Postpones(handle func()) bool {
+// RunInputHandler calls the handler of an [ActInput] event, and reports whether that has postponed the render.
+func (p *Page) RunInputHandler(handle func()) (isPostponed bool) {
 	p.postponed = false
 	handle()
 	return p.postponed

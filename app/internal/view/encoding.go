@@ -47,7 +47,7 @@ func longTextsOf(data any) []*string {
 	return nil
 }
 
-func (p *Plan) longTexts() (texts []*string) {
+func (p *PlanAnswer) longTexts() (texts []*string) {
 	for i := range p.Cases {
 		texts = append(texts, &p.Cases[i].Drawing)
 	}

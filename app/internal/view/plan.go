@@ -11,8 +11,8 @@ import (
 
 // Panels of the Plan tab. A request has the plan, and its files.
 var (
-	PlanPanel       = Panel[Plan]{Name: "plan"}
-	PlanFixesPanel  = Panel[Plan]{Name: "plan-fixes"} // see [Plan.LacksFixes]
+	PlanPanel       = Panel[PlanAnswer]{Name: "plan"}
+	PlanFixesPanel  = Panel[PlanAnswer]{Name: "plan-fixes"} // see [PlanAnswer.LacksFixes]
 	PlanDetailPanel = Panel[PlanDetail]{Name: "plan-detail", Background: true}
 	PlanExportPanel = Panel[Export]{Name: "plan-export"} // Item is as for [DataPanel] or [ConfigPanel]
 )
@@ -121,8 +121,8 @@ const BrokerSize = "broker.size"
 // LogDirs is the option for the log directories of each broker: their number, or their paths.
 const LogDirs = "log.dirs"
 
-// Plan is the answer of the Plan tab. The Value of each of its fixes encodes fields of the form with their texts.
-type Plan struct {
+// PlanAnswer is the answer of the Plan tab. The Value of each of its fixes encodes fields of the form with their texts.
+type PlanAnswer struct {
 	Result
 	Problems   []Problem // if there are any, there is no answer
 	Incomplete bool      // there is only a brief, because the load or the disk size is missing
@@ -180,7 +180,7 @@ const PlacementKey, Balanced, KafkaPlaces = "placement", "balanced", "kafka"
 // RemoveBrokerKey is the setting that names the brokers which a change empties.
 const RemoveBrokerKey = "remove_broker"
 
-// Drawn is the disks and their sum, as in [Plan].
+// Drawn is the disks and their sum, as in [PlanAnswer].
 type Drawn struct {
 	Cases     []Case
 	Placement Words
@@ -257,7 +257,7 @@ type Course struct {
 // CourseWidths are the widths in pixels from which the style sheet shows each chart of a [Course].
 var CourseWidths = []float64{320, 480, 700}
 
-// CourseCase selects [Plan.Course] in place of a case.
+// CourseCase selects [PlanAnswer.Course] in place of a case.
 const CourseCase = "time"
 
 // SumLine is a line of the breakdown.

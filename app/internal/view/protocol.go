@@ -48,7 +48,7 @@ type Request struct {
 	Quiet      bool   `json:"-"`
 	Item       string // distinguishes requests for one panel that are shown side by side
 
-	Settings Pairs     // the scenario; always valid
+	Settings Pairs     // the valid scenario of Partition, or a running cluster's what-ifs as typed
 	Options  Pairs     // the link's options that the panel depends on
 	Plan     *Document `json:",omitempty"` // the input of the Plan tab's panels, in place of Settings and Options; it may be invalid
 	Reopened *Document `json:",omitempty"` // see [LinkCheckPanel]

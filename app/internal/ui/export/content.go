@@ -135,7 +135,7 @@ func (c *content) addPlan(p *ui.Page) {
 }
 
 // addCurve adds the fullest disk over time, which the details of a plan have if its sizes are known and its picture has no such curve.
-func (c *content) addCurve(plan *view.Plan) {
+func (c *content) addCurve(plan *view.PlanAnswer) {
 	if plan.Course == nil && len(plan.Cases) > 0 && plan.Cases[0].Chart == nil && plan.Cases[0].Figure != "" && view.HasBrokerDisks(c.request.Plan.Cluster) {
 		c.pictures = append(c.pictures, ui.Picture{Title: "The fullest disk over time"})
 	}

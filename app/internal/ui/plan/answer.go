@@ -144,7 +144,7 @@ func (v *View) folds() any {
 		detail, ui.El("div.printed", ui.El("h2", title), ui.Memo(a, drawPrintedFindings), v.printedSettings()))
 }
 
-func drawFindings(a *view.Plan) ui.Node {
+func drawFindings(a *view.PlanAnswer) ui.Node {
 	return ui.El("ul.lines",
 		ui.Each(slices.Concat(a.Causes, a.Details), func(w view.Words) ui.Node { return ui.El("li", w) }),
 		ui.Each(a.Findings, drawFinding),
@@ -161,7 +161,7 @@ func drawFinding(n view.Notice) ui.Node {
 }
 
 // drawPrintedFindings draws as much as fits on the sheet with the answer.
-func drawPrintedFindings(a *view.Plan) ui.Node {
+func drawPrintedFindings(a *view.PlanAnswer) ui.Node {
 	const mostFindings, mostAssumptions = 4, 20
 	var assumed view.Pairs
 	for _, one := range a.Assumptions[:min(len(a.Assumptions), mostAssumptions)] {

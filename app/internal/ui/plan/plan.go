@@ -32,17 +32,17 @@ type View struct {
 	isChanged     bool       // the column Try is not empty
 	example       view.Pairs // see [store.PlanTab.ExampleFields]
 
-	answer   *view.Plan // the last one; empty if these topics have never had any
-	outdated bool       // answer is not for the current input
-	answered bool       // some version of this plan has had an answer
-	rowsOf   int        // the rowsVersion of answer
+	answer   *view.PlanAnswer // the last one; empty if these topics have never had any
+	outdated bool             // answer is not for the current input
+	answered bool             // some version of this plan has had an answer
+	rowsOf   int              // the rowsVersion of answer
 	wait     waiting
 	problems []view.Problem
 	atField  map[string]bool // the fields that show their problem
 
 	placements []view.Placement // of the last answer that has calculated them
 
-	showsUnbalanced bool // see [view.Plan.Unbalanced]
+	showsUnbalanced bool // see [view.PlanAnswer.Unbalanced]
 
 	partitionsOfFiles view.Pairs // the brokers' num.partitions
 
@@ -50,14 +50,14 @@ type View struct {
 	tried     triedFix
 	table     tableState
 	draft     draft
-	inPin     *view.Plan // the answer that was last copied to the pin
+	inPin     *view.PlanAnswer // the answer that was last copied to the pin
 }
 
 // Render implements [ui.View].
 func (v *View) Render(p *ui.Page) ui.Layout {
 	v.follow(p)
 	v.followFiles()
-	response, wasUnfinished := v.response(), v.answer.LacksFixes
+	response, wasUnfinished := v.requestAnswer(), v.answer.LacksFixes
 	v.problems = slices.Concat(v.draft.problems, v.missing)
 	if !response.Stale { // earlier problems may be about text that is gone
 		v.problems = append(v.problems, response.Data.Problems...)
@@ -71,7 +71,7 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 		v.answer, p.Store.Plan.Solved, p.Store.Plan.Counts = response.Data, response.Data.Solved, response.Data.Counts
 		v.answered, v.rowsOf = v.answer.Headline != nil, v.rowsVersion
 	} else if v.problems != nil && v.rowsOf != v.rowsVersion { // the last answer is about other topics
-		v.answer, v.rowsOf = &view.Plan{}, v.rowsVersion
+		v.answer, v.rowsOf = &view.PlanAnswer{}, v.rowsVersion
 	}
 	if p.NoteProblems(v.problems); v.answer.Incomplete { // as after deleting a value in order to replace it
 		p.NoteProblem(strings.Join(v.answer.Needed, " "), v.answer.Headline.String())
@@ -99,35 +99,36 @@ func (v *View) Render(p *ui.Page) ui.Layout {
 
 // follow brings the view up to date with the input. Another plan starts afresh, but can be compared with the pinned one.
 func (v *View) follow(p *ui.Page) {
-	if v.plan == p.Store.Plan.Document {
+	tab, plan := p.Store.Plan, p.Store.Plan.Document
+	if v.plan == plan {
 		return
 	}
-	if v.page == nil || v.planID != p.Store.Plan.ID && v.rowsVersion != p.Store.Plan.RowsVersion || view.IsChange(p.Store.Plan.Document) != (v.change != nil) {
+	if v.page == nil || v.planID != tab.ID && v.rowsVersion != tab.RowsVersion || view.IsChange(plan) != (v.change != nil) {
 		p.OpenWhen(ui.OtherSettingsID, false)
 		p.SetOpen(ui.OtherSettingsID, v.page == nil && p.IsOpen(ui.OtherSettingsID))
-		*v = View{page: p, answer: &view.Plan{}, atField: map[string]bool{}, table: newTableState("", firstRows)}
-	} else if v.rowsVersion != p.Store.Plan.RowsVersion {
+		*v = View{page: p, answer: &view.PlanAnswer{}, atField: map[string]bool{}, table: newTableState("", firstRows)}
+	} else if v.rowsVersion != tab.RowsVersion {
 		v.table, v.draft = newTableState(v.table.filter, v.table.limit), draft{}
 	}
 	if v.draft.problems == nil { // a prompt that was not answered
 		v.draft = draft{}
 	}
-	v.plan, v.planID, v.rowsVersion = p.Store.Plan.Document, p.Store.Plan.ID, p.Store.Plan.RowsVersion
+	v.plan, v.planID, v.rowsVersion = plan, tab.ID, tab.RowsVersion
 	v.outdated = true // until the next render
-	v.defaults, v.partitionsOfFiles, v.missing = store.TopicDefaults(p.Store.Plan.Document), nil, nil
-	v.service, v.grows = view.ServiceOf(p.Store.Plan.Document.Cluster), p.Store.Plan.Document.Grows() || view.HasDiskGrowth(p.Store.Plan.Document)
-	v.checkUnits(view.ClusterRow, p.Store.Plan.Document.Cluster.Without(p.Store.Plan.Document.Question))
-	v.change, v.changedRows = view.ChangeOf(p.Store.Plan.Document), nil
+	v.defaults, v.partitionsOfFiles, v.missing = store.TopicDefaults(plan), nil, nil
+	v.service, v.grows = view.ServiceOf(plan.Cluster), plan.Grows() || view.HasDiskGrowth(plan)
+	v.checkUnits(view.ClusterRow, plan.Cluster.Without(plan.Question))
+	v.change, v.changedRows = view.ChangeOf(plan), nil
 	if v.change != nil {
 		v.followChange()
 		return
 	}
-	for i, row := range p.Store.Plan.Document.Topics {
+	for i, row := range plan.Topics {
 		v.checkUnits(i, row.Settings)
 		switch key := store.MissingRetention(row, v.defaults); {
 		case key == view.MeasuredRetention:
 			v.missing = append(v.missing, view.Problem{Field: view.RowField(i, key), Text: "Enter the retention that the topic had when you measured its size."})
-		case key != "" && p.Store.Plan.Document.Question != "retention":
+		case key != "" && plan.Question != "retention":
 			v.missing = append(v.missing, view.Problem{Field: view.RowField(i, key), Text: "Enter the retention to plan for. It may be the measured one."})
 		}
 	}
@@ -239,7 +240,10 @@ func (v *View) enter(e ui.Event) {
 	}
 	// The browser has drawn typed text. A cleared field needs its default, and a choice may enable other fields.
 	isTyped := e.Value != "" && browser.Attribute(e.DOM.Get("target"), "type") == "text"
-	if isTyped && !changesQuestion && p.Store.Use(view.PlanPanel, p.Store.Plan.Request()).Stale {
+	if !isTyped || changesQuestion {
+		return // the render sends the request
+	}
+	if p.Store.Use(view.PlanPanel, p.Store.Plan.Request()).Stale { // this sends it, so that the page renders only once, with the answer
 		v.awaitAnswer()
 	}
 }

@@ -18,13 +18,13 @@ const (
 )
 
 type waiting struct {
-	verdict      *view.Plan // the last one that has started fixesTimer
-	hasSlowFixes bool       // the last ones took longer than fixesDelay, so the next verdict does not wait
-	isOverdue    bool       // a key has had no answer for so long that the old one fades at once
+	verdict      *view.PlanAnswer // the last one that has started fixesTimer
+	hasSlowFixes bool             // the last ones took longer than fixesDelay, so the next verdict does not wait
+	isOverdue    bool             // a key has had no answer for so long that the old one fades at once
 }
 
-// response requests both parts of the answer, and returns the one to draw.
-func (v *View) response() store.Result[view.Plan] {
+// requestAnswer requests both parts of the answer, and returns the one to draw.
+func (v *View) requestAnswer() store.Result[view.PlanAnswer] {
 	p, w := v.page, &v.wait
 	request := p.Store.Plan.Request()
 	response := p.Store.Use(view.PlanPanel, request)
@@ -43,7 +43,7 @@ func (v *View) response() store.Result[view.Plan] {
 }
 
 // waitsForFixes reports whether a verdict is still held back.
-func (v *View) waitsForFixes(verdict *view.Plan) bool {
+func (v *View) waitsForFixes(verdict *view.PlanAnswer) bool {
 	p, w := v.page, &v.wait
 	if w.verdict != verdict {
 		w.verdict = verdict

@@ -69,7 +69,7 @@ func valuesOf(key string) []string {
 }
 
 // answer returns the verdict of the open plan, or nil if it has none.
-func (v *visitor) answer() *view.Plan {
+func (v *visitor) answer() *view.PlanAnswer {
 	if !store.WithMeasuredRetentions(*v.Page.Store.Plan.Document).Equal(*v.Page.Store.Plan.Document) || v.Page.Store.Plan.LacksUnit() { // the form asks for a value
 		return nil
 	}

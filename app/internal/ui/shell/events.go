@@ -75,8 +75,8 @@ func fieldEvent(act string, e app.Event) ui.Event {
 func (sh *Shell) onInput(ctx app.Context, e app.Event) {
 	defer browser.MarkRead(e)
 	event := fieldEvent(ui.ActInput, e)
-	event.Value = sh.completed(event)
-	if event.Key == "" || sh.Page.Postpones(func() { sh.handle(event) }) {
+	event.Value = sh.readField(event)
+	if event.Key == "" || sh.Page.RunInputHandler(func() { sh.handle(event) }) {
 		ctx.PreventUpdate()
 		sh.keepInputSoon()
 	}
@@ -88,7 +88,7 @@ func (sh *Shell) onKey(ctx app.Context, e app.Event) {
 	case event.Key == "" || !strings.Contains("|ArrowUp|ArrowDown|PageUp|PageDown| |", "|"+key+"|"):
 		ctx.PreventUpdate()
 	case strings.HasPrefix(key, "Arrow"): // it steps from the value, and the field then shows the new one
-		event.Value = sh.completed(event)
+		event.Value = sh.readField(event)
 		sh.Page.Store.EndTyping()
 		sh.handle(event)
 	default:

@@ -46,7 +46,7 @@ func browse(t *testing.T, local memory, fragment string) *visitor {
 }
 
 // verdictOf returns the headline, the status and the levels of an answer, which may be nil.
-func verdictOf(plan *view.Plan) []any {
+func verdictOf(plan *view.PlanAnswer) []any {
 	if plan == nil {
 		return nil
 	}

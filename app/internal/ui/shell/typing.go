@@ -12,7 +12,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 )
 
-// This file passes the text of every field through [store.Store.Typed]. The views get a plain number with its unit, while the
+// This file passes the text of every field through [store.Store.ReadTyped]. The views get a plain number with its unit, while the
 // field keeps what was typed until the user leaves it.
 
 // textField is a text field as the last render has drawn it.
@@ -52,13 +52,13 @@ func (sh *Shell) valueOf(f textField, text string) string {
 		shown = append(shown, sh.Page.Store.Text("disk"))
 	}
 	if f.key() == view.UsedKey {
-		return sh.Page.Store.TypedUsage(f.id, text, f.disk, shown...)
+		return sh.Page.Store.ReadTypedUsage(f.id, text, f.disk, shown...)
 	}
-	return sh.Page.Store.Typed(f.id, f.key(), text, shown...)
+	return sh.Page.Store.ReadTyped(f.id, f.key(), text, shown...)
 }
 
-// completed returns the value of the field of an event, and shows beside it how a plain number is read.
-func (sh *Shell) completed(e ui.Event) string {
+// readField returns the value of the field of an event, and shows beside it how a plain number is read.
+func (sh *Shell) readField(e ui.Event) string {
 	element := e.DOM.Get("target")
 	if browser.Attribute(element, "type") != "text" {
 		return e.Value
