@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/app/internal/store"
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/link"
@@ -59,4 +60,11 @@ func TestJSONIsThatOfTheCLI(t *testing.T) {
 			assertSameJSON(t, cli, get(open(t, c.options+"&"+c.settings), c.panel, asJSON))
 		})
 	}
+}
+
+func TestOnlyTheAnswerBesideTheFormNamesItsButton(t *testing.T) {
+	t.Parallel()
+	p := open(t, store.ChangeLink(link.Decode("brokers=6&disk=2TB&disk.used=55%25&retention.ms=7d&replication.factor=3&topic.produce=8MB/s")))
+	assert.Regexp(t, `but the disks hold .* If it is not, select “Some topics keep less”\.`, text(p.plan().Brief))
+	assert.Regexp(t, `but disk\.used shows .* If some topics keep less, add today=steady-state\.`, get(p, view.PlanExportPanel, asJSON).Text)
 }
