@@ -24,10 +24,10 @@ func (dr *drafter) bothSums(both *placements) brief.Sum {
 func (dr *drafter) sideBySide(both *placements) layout.Table {
 	p := dr.problem
 	table := layout.Table{Rows: [][]string{{"", "Balanced", kafkaLabel(both.kafka.Workload.Sizes)}}}
-	if p.Target == Brokers {
+	if p.BrokersAreOpen() {
 		table.Add("  "+"Brokers", textfmt.Number(both.balanced.Brokers), textfmt.Number(both.kafka.Brokers)) //text:yes
 	}
-	unit := dr.solution.sheet.sumUnit(both.balanced.Disk / units.Bytes(p.Template.FewestDirs()))
+	unit := dr.solution.sheet.sumUnit(both.balanced.Disk / units.Bytes(p.Template().FewestDirs()))
 	first := len(table.Rows)
 	for column, a := range []*search.Attempt{both.balanced, both.kafka} {
 		next := first
@@ -42,7 +42,7 @@ func (dr *drafter) sideBySide(both *placements) layout.Table {
 			next = row + 1
 		}
 	}
-	if dirs := p.Template.FewestDirs(); dirs > 1 && p.Target == Disk {
+	if dirs := p.Template().FewestDirs(); dirs > 1 && p.DiskIsOpen() {
 		table.Add("  "+fmt.Sprintf("Per broker, with %d disks", dirs), dr.words.figure(both.balanced), dr.words.figure(both.kafka))
 	}
 	return table
@@ -61,7 +61,7 @@ func (dr *drafter) diskSum(a *search.Attempt, unit format.Unit) []Line {
 	total = dividend(total, unit)
 	// Both columns share the label of the average. It can name the number of disks only if that is the same in both.
 	switch {
-	case dr.problem.Target == Disk:
+	case dr.problem.DiskIsOpen():
 		lines[0].Label = lines[0].Note
 	case len(a.Placement.Dirs) > a.Brokers:
 		lines[0].Label = fmt.Sprintf("%s ÷ log directories", total)

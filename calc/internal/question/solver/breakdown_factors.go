@@ -20,21 +20,21 @@ import (
 func (s *sheet) topicFormula(c *clusterSum, t topicSum, unit format.Unit) string {
 	l, replicas := c.first(t), textfmt.Count(t.Replication, "replica", "replicas")
 	p := &format.Product{Unit: unit, Bytes: t.product}
-	if used := cluster.DiskUsageOf(s.problem.Topics); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
+	if used := cluster.DiskUsageOf(s.problem.Topics()); used != nil && used.Name == t.Name && cluster.SizeOf(used).Applies() {
 		isChanged := func(c cluster.TopicChange) bool { return c.Name == t.Name && c.IsTouched }
-		if delta := cluster.DeltaOf(s.problem.Topics); delta != nil && slices.ContainsFunc(delta.Topics(), isChanged) {
+		if delta := cluster.DeltaOf(s.problem.Topics()); delta != nil && slices.ContainsFunc(delta.Topics(), isChanged) {
 			return "today's data at the new settings, with all replicas"
 		}
 		return "from today's usage, with all replicas"
 	}
-	if slices.Contains(cluster.NamesOf(cluster.UnsizedTopics(s.problem.Topics)), t.Name) {
+	if slices.Contains(cluster.NamesOf(cluster.UnsizedTopics(s.problem.Topics())), t.Name) {
 		return "counted with the stored data"
 	}
 	switch t.basis {
 	case byMeasuredSize:
 		return "current size, without a throughput"
 	case bySizeLimit:
-		size := p.Size(format.UnitsOf(l.limit, s.problem.Units), int64(l.limit), 1)
+		size := p.Size(format.UnitsOf(l.limit, s.problem.Units()), int64(l.limit), 1)
 		return fmt.Sprintf("%s limit × %s × %s", size, textfmt.Count(len(t.Profiles), "partition", "partitions"), replicas)
 	case byKeys:
 		k, _ := l.Scenario.Compaction()
@@ -70,13 +70,13 @@ func (s *sheet) rateUnits(topic string) format.Units {
 	// The topic's own setting comes first. A value without a prefix, such as 500/s, does not tell decimal units from binary ones.
 	for _, name := range []string{topic, ""} {
 		for _, key := range []string{"topic.produce", "produce"} {
-			text := s.problem.Typed.Get(names.WithTopic(name, key))
+			text := s.problem.Input().Typed.Get(names.WithTopic(name, key))
 			if size, _, _ := strings.Cut(text, "/"); strings.ContainsAny(strings.ToUpper(size), "KMGTP") {
 				return fit.UnitsOfText(text)
 			}
 		}
 	}
-	return s.problem.Units
+	return s.problem.Units()
 }
 
 // isDailyVolume reports whether the bytes of a day are a round figure, unlike those of a second.
@@ -87,9 +87,9 @@ func isDailyVolume(units format.Units, daily units.Bytes) bool {
 // recordFactors returns a record's part of a formula, such as "500 B ÷ 4".
 func (s *sheet) recordFactors(p *format.Product, r fit.Record) string {
 	if r.Compressed == r.Plain { // no compression, so there is no ratio to divide by
-		return r.Size(s.problem.Units)
+		return r.Size(s.problem.Units())
 	}
-	return fmt.Sprintf("%s ÷ %s", r.Size(s.problem.Units), p.Divisor(r.Plain, max(r.Compressed, 1)))
+	return fmt.Sprintf("%s ÷ %s", r.Size(s.problem.Units()), p.Divisor(r.Plain, max(r.Compressed, 1)))
 }
 
 // dividend returns the total of the topics as it is divided among the disks. It is as precise as the unit of the result.

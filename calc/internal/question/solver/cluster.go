@@ -95,7 +95,7 @@ func (cs cases) simulatedCase(result *cluster.Result, a *search.Attempt, judged 
 	c.Fullest = cluster.AsDisk(dir)
 	c.Span = result.Span
 	c.Trend, c.futures = judged.Trend(), futures
-	status := cs.problem.Usage.Status(c.Fullest.Peak, dir.Size)
+	status := cs.problem.Usage().Status(c.Fullest.Peak, dir.Size)
 	c.WithinLimit = status == brief.OK
 	c.Full = status == brief.Fails
 	c.Limiting = a.Limiting.Failure == usage.NoFailure

@@ -37,16 +37,16 @@ func (de *describer) addCost(r *Solution, a *search.Attempt) {
 	storage.Brokers = a.Brokers
 	if r.StorageBytes != nil { // the storage of a whole instance
 		storage.Disks, storage.Brokers = *r.StorageBytes, 0
-		if p.Target == Disk {
-			storage.Disks = unitsOnSale(p.Service.Limits, p.Units).Up(storage.Disks)
+		if p.DiskIsOpen() {
+			storage.Disks = unitsOnSale(p.Service().Limits, p.Units()).Up(storage.Disks)
 		}
-	} else if p.Service.Offer != nil && p.Service.Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
+	} else if p.Service().Offer != nil && p.Service().Limits.Scope == provider.NoStorage { // it bills what is stored, and no free space
 		storage.Disks, storage.Brokers = slices.Max(a.Evaluate().Total()), 0
 	} else if p.OrdersTotal() {
 		storage.Disks, _ = de.words.totalSize(a)
-	} else if total, err := units.ParseBytes(p.TotalStorage); err == nil {
+	} else if total, err := units.ParseBytes(p.Input().TotalStorage); err == nil {
 		storage.Disks = total
-	} else if p.Target == Disk { // the placement has no disk sizes, because they are solved for
+	} else if p.DiskIsOpen() { // the placement has no disk sizes, because they are solved for
 		storage.Disks = a.Placement.WithDisk(de.printedDisk(a)).Capacity()
 	} else if policy := a.Placement.Autoscaling; policy != nil {
 		storage.Disks = a.Placement.WithDisk(policy.Start).Capacity()
@@ -54,14 +54,14 @@ func (de *describer) addCost(r *Solution, a *search.Attempt) {
 	} else if r.sheet.finalDirs != nil { // steps add or remove disks
 		storage.Disks = r.sheet.disks().capacity
 	}
-	if p.Prices.PerGiB == 0 || storage.Disks == 0 { // no disk.price, or no disk size
+	if p.Input().Prices.PerGiB == 0 || storage.Disks == 0 { // no disk.price, or no disk size
 		return
 	}
-	total := storage.Total(p.Prices, p.BilledBy)
+	total := storage.Total(p.Input().Prices, p.Input().BilledBy)
 	r.Cost, r.cost = costForPrograms(storage, total), shownCost{total, itemize(total)}
 	if in := storage.Settings; storage.Remote.Bytes > 0 && !in.IsSet("remote.price") {
 		why := "No price per GiB-month was specified for remote storage. This one is in US dollars."
-		if storage.LacksRemotePrice(p.BilledBy) {
+		if storage.LacksRemotePrice(p.Input().BilledBy) {
 			why = "Only the JSON uses this price. It is not that of the service."
 		}
 		r.Assumed = append(r.Assumed, core.Assumption{Key: "remote.price", Value: in.Text(conf.RemotePrice), Why: why})
@@ -105,11 +105,11 @@ func itemize(c brief.Cost) string {
 
 // printedDisk returns the size of a solved disk as it is printed and bought, with each log directory rounded up.
 func (de *describer) printedDisk(a *search.Attempt) units.Bytes {
-	if de.problem.Service.Limits.DiskStep == units.GiB {
+	if de.problem.Service().Limits.DiskStep == units.GiB {
 		return units.Bytes(intmath.MulDivUp(int64(a.Disk), 1, int64(units.GiB))) * units.GiB
 	}
 	dirs := int64(max(a.Placement.FewestDirs(), 1))
-	return units.Bytes(intmath.Mul(int64(de.problem.Units.Up(units.Bytes(intmath.MulDivUp(int64(a.Disk), 1, dirs)))), dirs))
+	return units.Bytes(intmath.Mul(int64(de.problem.Units().Up(units.Bytes(intmath.MulDivUp(int64(a.Disk), 1, dirs)))), dirs))
 }
 
 func remoteSize(w *search.Workload) usage.RemoteSize { return fit.StorageOf(0, w.Workload).Remote }
@@ -122,12 +122,12 @@ func (s *sheet) remoteLine(w *search.Workload) Line {
 		note = s.remoteGrowth(w)
 	}
 	perGiB, in := storage.RemotePrice()
-	in = cmp.Or(in, s.problem.Prices.Currency)
+	in = cmp.Or(in, s.problem.Input().Prices.Currency)
 	cost, price := money.Text(money.Total(storage.RemoteCents()), in), money.Price(perGiB, in)
 	if !storage.Settings.IsSet("remote.price") { // the default is only a guess
 		cost, price = roughDollars(storage.RemoteCents()), "$"+textfmt.Decimal(perGiB, 9)
 	}
-	if !storage.LacksRemotePrice(s.problem.BilledBy) {
+	if !storage.LacksRemotePrice(s.problem.Input().BilledBy) {
 		note = fmt.Sprintf("%s; %s per month at %s per GiB", note, cost, price)
 	}
 	return Line{"remote", "", explain.RemoteLabel(storage.Remote), note, s.words.size(storage.Remote.Bytes), storage.Remote.Bytes}

@@ -47,9 +47,9 @@ func (de *describer) describe(a *search.Attempt, both *placements) (*Solution, e
 	de.addTopics(r, a)
 	de.addComparison(r, a)
 	de.addAssumptions(r, a)
-	r.Assumed = cluster.MergeAssumptions(p.Input.Assumed, r.Assumed)
-	if p.Template.Autoscaling != nil {
-		r.Assumed = cluster.MergeAssumptions(p.Scenario.AutoscalingOn("").Assumed(), r.Assumed)
+	r.Assumed = cluster.MergeAssumptions(p.Input().Assumed, r.Assumed)
+	if p.Template().Autoscaling != nil {
+		r.Assumed = cluster.MergeAssumptions(p.Scenario().AutoscalingOn("").Assumed(), r.Assumed)
 	}
 	r.Description = string(a.Cluster().AppendJSON(nil))
 	r.Chart = chartOf(a)
@@ -76,7 +76,7 @@ func (de *describer) describe(a *search.Attempt, both *placements) (*Solution, e
 		advise.blameAssumptions()
 	}
 	// The input has steps that move replicas, which the solver does not follow. The sentence qualifies an answer, so it needs one.
-	if p.SkipsSteps && r.Fits {
+	if p.Adjustments().SkipsSteps && r.Fits {
 		r.say(cluster.SkippedSteps)
 	}
 	de.explainThroughputs(r, a)
@@ -92,17 +92,17 @@ func (de *describer) describe(a *search.Attempt, both *placements) (*Solution, e
 	}
 	// If nothing fits, there is usually no figure for the sum to explain. But a disk size exists even if it cannot be bought, and so
 	// does an answer that fits the disks and that only the service rejects.
-	if !r.Fits && p.Target != Disk {
+	if !r.Fits && !p.DiskIsOpen() {
 		r.sheet.hasNoFigure = !a.Fits || r.Problems[0].Key != "service"
 	}
 	r.Notes = append(r.Notes,
 		"Throughput is the average rate from producers, after compression and before replication.",
 		brief.OnlyDiskSized)
 	// A rate per broker means nothing on a service whose customers do not choose the brokers.
-	if r.BrokerWrites > 0 && p.Service.PerBroker() {
+	if r.BrokerWrites > 0 && p.Service().PerBroker() {
 		de.addWrites(r, a)
 	}
-	r.noDisks = !p.Service.PerBroker()
+	r.noDisks = !p.Service().PerBroker()
 	// These are calculated only if the caller asks for them.
 	r.Leading = sync.OnceValue(func() *Solution { return de.leadingSolution(r, a) })
 	r.Draft = de.drafter(r, a).whole
@@ -120,30 +120,30 @@ func (de *describer) describe(a *search.Attempt, both *placements) (*Solution, e
 func (de *describer) figures(a *search.Attempt) *Solution {
 	p := de.problem
 	w := a.Workload
-	r := newSolution(p, a, slices.Concat(p.Warnings, w.Warnings))
+	r := newSolution(p, a, slices.Concat(p.Adjustments().Warnings, w.Warnings))
 	r.Placement = "kafka"
 	r.InternalBytes = a.Internal
-	r.SolvedFor = p.Target
+	r.SolvedFor = p.Target()
 	r.Fits = a.Fits
 	r.SearchCutShort = a.CutShort
-	r.Racks = p.Racks
-	r.Survive = kindOf(p.Survive)
+	r.Racks = p.Racks()
+	r.Survive = kindOf(p.Survive())
 	r.Horizon = w.Horizon
 	r.details.odds = a.Evaluate().OddsAfter(a.Limiting.Failure)
 	r.Seeds = r.details.odds.Drawn
 	r.MaxUsagePermille = p.MaxUsage().Share / 10 // from hundredths of a percent
 	r.LimitBytes = a.Limit()
-	r.BinaryUnits = p.Units == format.Binary
+	r.BinaryUnits = p.Units() == format.Binary
 	r.DiskBytes = new(a.BoughtDisk())
 	r.Brokers = &a.Brokers
 	r.RetentionMs = sharedRetention(w)
 	// A balanced placement is not random, and nor is one in which every replica is assigned already.
-	if p.Template.Balanced {
+	if p.Template().Balanced {
 		r.Placement, r.Seeds = "balanced", 1
 	} else if !slices.ContainsFunc(w.Sizes.Topics, usage.Topic.IsDrawn) {
 		r.Seeds = 1
 	}
-	if p.Target == Retention {
+	if p.Target() == Retention {
 		r.RetentionMs = &a.Retention
 	}
 	return r
@@ -158,7 +158,7 @@ func (de *describer) writeHeadline(r *Solution, a *search.Attempt) {
 	if de.problem.OrdersNothing() {
 		r.headline.fact = de.stored(r)
 	}
-	r.Headline = format.SpellOut(brief.Words{Units: de.problem.Units}.Join("", r.finding()).Capital())
+	r.Headline = format.SpellOut(brief.Words{Units: de.problem.Units()}.Join("", r.finding()).Capital())
 }
 
 // addWrites adds the note on what each broker writes. r.Notes, which the JSON has, always gets the rate of a. The details get their own
@@ -166,15 +166,15 @@ func (de *describer) writeHeadline(r *Solution, a *search.Attempt) {
 func (de *describer) addWrites(r *Solution, a *search.Attempt) {
 	p := de.problem
 	note := func(a *search.Attempt) string {
-		return fmt.Sprintf("Each broker writes %s on average, with replication and before any growth.", p.Units.Rate(a.Workload.Sizes.Writes(a.Brokers)))
+		return fmt.Sprintf("Each broker writes %s on average, with replication and before any growth.", p.Units().Rate(a.Workload.Sizes.Writes(a.Brokers)))
 	}
 	r.details.notes = slices.Clone(r.Notes)
 	r.Notes = append(r.Notes, note(a))
 	switch {
-	case p.Target == Brokers && leadsWithOther(p, r.both): // the headline starts with the count for balanced replicas
+	case p.BrokersAreOpen() && leadsWithOther(p, r.both): // the headline starts with the count for balanced replicas
 		a = r.both.balanced
 		r.details.notes = append(r.details.notes, note(a)+" "+fmt.Sprintf("That is for %s with balanced replicas.", de.words.figure(a)))
-	case !a.Fits && (p.Target == Brokers || p.Target == Throughput): // the rate is only that of the search's last attempt, so it is left out
+	case !a.Fits && (p.BrokersAreOpen() || p.Target() == Throughput): // the rate is only that of the search's last attempt, so it is left out
 	case r.limits != nil: // the headline is about the size limits, and a is at the solved throughput
 		r.details.notes = append(r.details.notes, note(a)+" "+"That is at the highest throughput.")
 	default:
@@ -206,7 +206,7 @@ func (de *describer) addTopics(r *Solution, a *search.Attempt) {
 	for i, described := range a.Topics.Topics {
 		// Varied lists the topics whose retention or size limit is solved for. If nothing fits, their values are only those of the last
 		// attempt, and must not be offered as settings.
-		varied := a.Fits && slices.Contains(de.problem.Varied, i)
+		varied := a.Fits && slices.Contains(de.problem.Varied(), i)
 		for _, t := range w.Topics[next : next+max(described.Count, 1)] {
 			row := TopicResult{Name: t.Name, Partitions: len(t.Profiles), Replication: t.Replication}
 			hottest := &w.Profiles[t.Profiles[0]]
@@ -218,7 +218,7 @@ func (de *describer) addTopics(r *Solution, a *search.Attempt) {
 					hottest = p
 				}
 			}
-			if varied && de.problem.Target == SizeLimit {
+			if varied && de.problem.Target() == SizeLimit {
 				// The simulated topic has the solved limit, which may be capped for a tiered topic.
 				_, size := hottest.Scenario.Log().LocalRetention()
 				row.Config = map[string]int64{problem.SizeKey(hottest.Scenario.Input()): int64(size)}
@@ -231,7 +231,7 @@ func (de *describer) addTopics(r *Solution, a *search.Attempt) {
 				row.Config = withNeededLimit(r, row.Config, size)
 			}
 			r.Topics = append(r.Topics, row)
-			if slices.Contains(de.problem.Varied, i) || de.problem.IsScaled(&described) && de.problem.Written(&described) {
+			if slices.Contains(de.problem.Varied(), i) || de.problem.IsScaled(&described) && de.problem.Written(&described) {
 				r.Varied = append(r.Varied, t.Name)
 			}
 			if cluster.IsDiskUsage(&described) {
@@ -243,7 +243,7 @@ func (de *describer) addTopics(r *Solution, a *search.Attempt) {
 	}
 	// A size limit is suggested as a guard beside the solved time, but only if it would keep the disks from filling up. With an
 	// unlimited time, the size limit is the user's own, and stays.
-	if r.RetentionBytes != nil && a.NeededLimits == nil && a.Retention != units.Unlimited && (cluster.HasDivisible(de.problem.Topics) || !de.guardsProtect(r, a)) {
+	if r.RetentionBytes != nil && a.NeededLimits == nil && a.Retention != units.Unlimited && (cluster.HasDivisible(de.problem.Topics()) || !de.guardsProtect(r, a)) {
 		r.RetentionBytes = nil
 		for _, t := range r.Topics {
 			delete(t.Config, "retention.bytes")
@@ -258,18 +258,16 @@ func (de *describer) addAssumptions(r *Solution, a *search.Attempt) {
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.Topics), w.Assumed)...)
 	// An empty Value says that a topic has no throughput. A size limit is solved without one, and so is the storage that a service
 	// reserves by the size limits. It is no assumption then.
-	if de.problem.Target == SizeLimit || de.problem.OrdersReservation() {
+	if de.problem.Target() == SizeLimit || de.problem.OrdersReservation() {
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a core.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
-	assumed := de.problem.Assumed
+	assumed := de.problem.Adjustments().Assumed
 	if de.atTraffic != nil {
 		assumed = withHorizonOf(a.Topics, assumed)
 	}
 	for _, d := range assumed {
 		// The default of the setting that is solved for is not used.
-		solvedTime := de.problem.Target == Retention && d.Key == "retention.ms"
-		solvedSize := (de.problem.Target == SizeLimit || a.NeededLimits != nil) && d.Key == "retention.bytes"
-		solved := solvedTime || solvedSize
+		solved := de.problem.SolvesFor(d.Key) || a.NeededLimits != nil && d.Key == "retention.bytes"
 		// An assumption that the simulation has listed already is not repeated.
 		if !solved && !slices.ContainsFunc(r.Assumed, func(o core.Assumption) bool { return o.Key == d.Key }) {
 			r.Assumed = append(r.Assumed, d)
@@ -283,10 +281,10 @@ func (de *describer) addAssumptions(r *Solution, a *search.Attempt) {
 		_, remedy := fasterUploads(search.UploadBottleneck(w.Profiles[i]))
 		r.Warnings = append(r.Warnings, fmt.Sprintf("uploads to remote storage fall behind, so the disks keep filling; %s", remedy))
 	}
-	if de.problem.Topics.Horizon > 0 && !cluster.HorizonAssumed(de.problem.Topics) && a.Topics.Horizon > de.problem.Topics.Horizon {
+	if de.problem.Topics().Horizon > 0 && !cluster.HorizonAssumed(de.problem.Topics()) && a.Topics.Horizon > de.problem.Topics().Horizon {
 		// The search has extended the horizon; otherwise any retention would fit. That needs a warning only if the user has specified the horizon.
 		r.Warnings = append(r.Warnings, fmt.Sprintf("horizon=%s ends before any data expires, so the simulation, with any growth, continues until %s",
-			de.problem.Topics.Horizon.Text(), format.Duration(a.Topics.Horizon)))
+			de.problem.Topics().Horizon.Text(), format.Duration(a.Topics.Horizon)))
 	}
 	// An answer for topics that still grow depends on the horizon. If none was specified (0), the simulation has chosen one, which is
 	// listed as an assumption. Any other growth on the disks gets a warning.

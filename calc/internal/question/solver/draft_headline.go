@@ -24,7 +24,7 @@ func (dr *drafter) answerEntry() brief.Entry {
 	if a.Workload.Growing() || hasGrowth(a.Workload) { // the data or the throughput still rises when the simulation ends
 		own.Headline.Only = append(own.Headline.Only, brief.OnlyUntil(a.Workload.Horizon))
 	}
-	if dr.problem.Reassigns && !dr.staysOnTodaysDisks(dr.leading()) {
+	if dr.problem.Adjustments().Reassigns && !dr.staysOnTodaysDisks(dr.leading()) {
 		own.Clause = brief.NeedsReassignment{}
 	}
 	if slices.ContainsFunc(dr.solution.headline.only, isBeforeCompression) {
@@ -46,17 +46,17 @@ func (dr *drafter) headlineFact() brief.Part {
 	fact := r.headline.fact
 	if r.both.isOnlyBalanced() {
 		fact = brief.OnlyBalanced{Balanced: r.headline.value}
-	} else if p.Template.Balanced && !p.Reassigns && !r.showsBoth() { // a needed reassignment, or two figures, say so already
+	} else if p.Template().Balanced && !p.Adjustments().Reassigns && !r.showsBoth() { // a needed reassignment, or two figures, say so already
 		fact = brief.IfBalanced{Balanced: fact}
 	}
-	if r.Cost != nil && !r.showsBoth() && !p.Input.IsChange {
+	if r.Cost != nil && !r.showsBoth() && !p.Input().IsChange {
 		fact = brief.Priced{Fact: fact, Cost: r.cost.Cost}
 	}
 	// A solved broker count is the smallest for the disk space alone, and may be too small for heavy writes.
-	if load := dr.attempt.Load(); p.Target == Brokers && load.Rate >= heavyWrites && !r.showsBoth() {
+	if load := dr.attempt.Load(); p.BrokersAreOpen() && load.Rate >= heavyWrites && !r.showsBoth() {
 		fact = brief.Finding{Fact: fact, Only: []brief.Part{brief.Writes(load)}}
 	}
-	if p.OnlyLoad { // the broker count is assumed, so the total comes first
+	if p.Adjustments().OnlyLoad { // the broker count is assumed, so the total comes first
 		fact = brief.InTotal{Data: r.ClusterBytes, Brokers: dr.attempt.Brokers, Fact: fact}
 	}
 	return fact
@@ -67,7 +67,7 @@ func (dr *drafter) judgeTodaysThroughput(own *brief.Entry, limit usage.Limit) {
 	a := dr.attempt
 	// If some topic has a throughput (Others), a.Traffic is the factor by which it can grow. Otherwise a.Traffic is a rate, and there is
 	// nothing to judge.
-	if !dr.problem.SolvesThroughputUnasked() || !dr.problem.UnknownRates.Others || a.Traffic >= search.FactorOne {
+	if !dr.problem.SolvesThroughputUnasked() || !dr.problem.UnknownRates().Others || a.Traffic >= search.FactorOne {
 		return
 	}
 	peak := units.Bytes(intmath.MulDiv(int64(a.Limiting.Scaled), search.FactorOne, a.Traffic))
@@ -108,12 +108,12 @@ func (dr *drafter) decidingAssumptions(w *search.Workload, c *clusterSum) (setti
 		case "replication.factor": // Kafka's default is 1, and the usual 3 needs three times the space
 			decides = a.Value == "1" && !p.LimitsByTime() && !p.OrdersNothing()
 		case "brokers": // the limit is a share of all disks together
-			decides = p.Target == SizeLimit && !p.LimitsByTime() && p.Service.PerBroker()
+			decides = p.Target() == SizeLimit && !p.LimitsByTime() && p.Service().PerBroker()
 		case "retention.ms": // only if no topic has a retention setting
-			decides = p.DefaultRetention
+			decides = p.Adjustments().DefaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
-			fromFile := a.Value != "1" && p.Input.HasFiles
-			decides = p.Target == SizeLimit || p.SolvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
+			fromFile := a.Value != "1" && p.Input().HasFiles
+			decides = p.Target() == SizeLimit || p.SolvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
 			decides = p.AssumesWrites() && a.Value != ""
 		case "record.value": // it multiplies a throughput in records per second
@@ -121,7 +121,7 @@ func (dr *drafter) decidingAssumptions(w *search.Workload, c *clusterSum) (setti
 		case "topic.peak.hours":
 			decides = true
 		}
-		if decides && a.Key == "topic.produce" && len(p.Topics.Topics) > 1 { // the others have their own
+		if decides && a.Key == "topic.produce" && len(p.Topics().Topics) > 1 { // the others have their own
 			settings = append(settings, fmt.Sprintf("%s per compacted topic", a.Value))
 		} else if decides {
 			settings = append(settings, a.Key+"="+a.Value)
@@ -142,7 +142,7 @@ func isInLogDirs(p brief.Part) bool {
 
 // statusOfTodaysUploads returns the status of the given throughput, which is more than the quota allows.
 func (dr *drafter) statusOfTodaysUploads() string {
-	if b := dr.problem.Backlog(dr.problem.Topics, dr.attempt.Placement.Cluster); b != nil && b.Lasting {
+	if b := dr.problem.Backlog(dr.problem.Topics(), dr.attempt.Placement.Cluster); b != nil && b.Lasting {
 		return brief.Fails
 	}
 	return brief.Tight
@@ -151,10 +151,10 @@ func (dr *drafter) statusOfTodaysUploads() string {
 // addKeys adds the gap for the topics of [problem.Problem.weighKeys].
 func (dr *drafter) addKeys(own *brief.Entry) {
 	p := dr.problem
-	if names := slices.Concat(p.Keyless, p.AtTodaysSize); names != nil {
-		own.Despite = append(own.Despite, fit.TopicKeysGap(names[0], len(p.Topics.Topics) > 1))
+	if names := slices.Concat(p.Adjustments().Keyless, p.Adjustments().AtTodaysSize); names != nil {
+		own.Despite = append(own.Despite, fit.TopicKeysGap(names[0], len(p.Topics().Topics) > 1))
 	}
-	if p.Keyless != nil {
+	if p.Adjustments().Keyless != nil {
 		own.Holds.Fact = brief.IfKeysUnique{Fact: own.Holds.Fact}
 	}
 }

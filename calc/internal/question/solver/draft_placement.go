@@ -25,21 +25,21 @@ func (dr *drafter) addPlacementNotes(d *brief.Draft) {
 		return c.Kind == RackLost && c.Fullest.Received > 0 && c.Fullest.Peak < broker.Fullest.Peak
 	}) {
 		rank := brief.Detail
-		if p.Survive == usage.RackLost { // the headline names another failure than the user did
+		if p.Survive() == usage.RackLost { // the headline names another failure than the user did
 			rank = brief.Note
 		}
 		d.Say(rank, fit.BrokerNeedsMore)
 	}
-	if p.Survive != usage.NoFailure && a.Limiting.Failure == usage.NoFailure {
-		d.Add(brief.Entry{Rank: brief.Note, Says: fit.NothingMoves(a.Evaluate(), p.Survive)})
+	if p.Survive() != usage.NoFailure && a.Limiting.Failure == usage.NoFailure {
+		d.Add(brief.Entry{Rank: brief.Note, Says: fit.NothingMoves(a.Evaluate(), p.Survive())})
 	}
 	// The room for a failure assumes that only the lost replicas move. The plan of Kafka's own tool moves all of them.
-	if plan := r.GeneratedPlan; plan != nil && p.Survive != usage.NoFailure {
+	if plan := r.GeneratedPlan; plan != nil && p.Survive() != usage.NoFailure {
 		size := r.deciding().Fullest.Size
-		if p.Target == Disk { // the warning quotes the size, which must be the rounded one of the headline
+		if p.DiskIsOpen() { // the warning quotes the size, which must be the rounded one of the headline
 			size = r.sheet.neededDisk(r.deciding())
 		}
-		d.Add(fit.OnlyLostReplicas(plan.DirBytes, size, p.Units))
+		d.Add(fit.OnlyLostReplicas(plan.DirBytes, size, p.Units()))
 	}
 	if !dr.wanted.AnswerOnly { // the warning about a replaced broker needs another evaluation
 		fit.AddReplacement(d, a.Evaluate(), r.deciding().Fullest)
@@ -49,18 +49,18 @@ func (dr *drafter) addPlacementNotes(d *brief.Draft) {
 		d.Say(brief.Detail, format.Sentence(r.findings.racks))
 	}
 	lost := slices.IndexFunc(r.diskCases, func(c DiskCase) bool { return c.Kind == BrokerLost })
-	if plan := r.GeneratedPlan; plan != nil && p.Survive == usage.NoFailure {
+	if plan := r.GeneratedPlan; plan != nil && p.Survive() == usage.NoFailure {
 		// The answer has no such room. The tool's plan is mentioned only if it fills a disk that the lost replicas alone do not.
 		fullest := r.diskCases[lost].Fullest
-		if p.Target == Disk { // the disk that has room for the lost replicas
-			fullest.Size = p.Units.Up(max(fullest.Size, a.SmallestDisk(fullest.Scaled)/a.DirsOf(fullest.Broker)))
+		if p.DiskIsOpen() { // the disk that has room for the lost replicas
+			fullest.Size = p.Units().Up(max(fullest.Size, a.SmallestDisk(fullest.Scaled)/a.DirsOf(fullest.Broker)))
 		}
 		switch {
 		case fullest.Peak >= fullest.Size || plan.DirBytes < fullest.Size:
-		case p.Target == Disk: // that size is no answer, so it is not named
+		case p.DiskIsOpen(): // that size is no answer, so it is not named
 			d.Say(brief.Detail, fit.OverfillsRoomForLoss)
 		default:
-			d.Add(fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, p.Units))
+			d.Add(fit.OnlyLostReplicas(plan.DirBytes, fullest.Size, p.Units()))
 		}
 	}
 }
@@ -69,9 +69,9 @@ func (dr *drafter) addPlacementNotes(d *brief.Draft) {
 // broker, equal racks can need more disk in total.
 func (dr *drafter) addEqualRacks(d *brief.Draft) {
 	p := dr.problem
-	isNew := !p.Input.IsChange && !cluster.NamesBrokers(p.Topics) &&
-		!slices.ContainsFunc(p.Topics.Topics, func(t cluster.Topic) bool { return cluster.IsRunning(&t) })
-	if !isNew || !p.OrdersVolumes() || p.Survive != usage.NoFailure {
+	isNew := !p.Input().IsChange && !cluster.NamesBrokers(p.Topics()) &&
+		!slices.ContainsFunc(p.Topics().Topics, func(t cluster.Topic) bool { return cluster.IsRunning(&t) })
+	if !isNew || !p.OrdersVolumes() || p.Survive() != usage.NoFailure {
 		return
 	}
 	// A file can list racks that differ by more than a broker, which no count alone makes equal.

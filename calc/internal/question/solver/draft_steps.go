@@ -20,7 +20,7 @@ import (
 
 // choseBalanced reports whether the user has asked for a balanced placement. The solver can also switch to one by itself.
 func (dr *drafter) choseBalanced() bool {
-	return dr.problem.Template.Balanced && !dr.solution.leadsUnchosen
+	return dr.problem.Template().Balanced && !dr.solution.leadsUnchosen
 }
 
 // addPlacementFixes offers what lowers the answer: balancing, more partitions, or a larger disk before autoscaling starts.
@@ -49,10 +49,10 @@ func pointToUnlistedTopics(d *brief.Draft, fixes ...brief.Fix) {
 func (dr *drafter) balancingFix(balanced *search.Attempt) brief.Fix {
 	fix, figure := brief.Fix{Settings: conf.Edits{brief.Balancing}}, withAssumedCounts(dr.words.figure(balanced), dr.attempt, balanced)
 	fix.Effect = fmt.Sprintf("%s, if you assign the replicas yourself", figure)
-	if cluster.NamesBrokers(dr.problem.Topics) { // an export needs their IDs
+	if cluster.NamesBrokers(dr.problem.Topics()) { // an export needs their IDs
 		fix.Effect = fmt.Sprintf(`%s; "partsize export" gives the commands`, figure)
 	}
-	if dr.problem.Varied != nil && (dr.losses.deletes(balanced) || dr.losses.deletesIfYoung(balanced)) {
+	if dr.problem.Varied() != nil && (dr.losses.deletes(balanced) || dr.losses.deletesIfYoung(balanced)) {
 		fix.Change.Loss = effect.Retained
 	}
 	return fix
@@ -61,7 +61,7 @@ func (dr *drafter) balancingFix(balanced *search.Attempt) brief.Fix {
 // addNextSteps adds the steps that apply the solution, and then those that narrow the question.
 func (dr *drafter) addNextSteps(d *brief.Draft, own *brief.Entry) {
 	p := dr.problem
-	if dr.choseBalanced() && cluster.NamesBrokers(p.Topics) && cluster.EmptiedDirs(p.Topics) == nil {
+	if dr.choseBalanced() && cluster.NamesBrokers(p.Topics()) && cluster.EmptiedDirs(p.Topics()) == nil {
 		own.Next = append(own.Next, dr.stepToBalance())
 	}
 	if topic := dr.topicToConfigure(); topic != nil {
@@ -69,8 +69,8 @@ func (dr *drafter) addNextSteps(d *brief.Draft, own *brief.Entry) {
 	}
 	raisesLimits := dr.addRaisedLimits(d)
 	dr.addStepToTraffic(d, own)
-	changesAll := p.Input.IsChange && p.Named == nil && p.Question.Topic == "" && len(dr.solution.Varied) > 1
-	if p.Target == Retention && len(p.Varied) > 1 || changesAll || raisesLimits {
+	changesAll := p.Input().IsChange && p.Named() == nil && p.Question().Topic == "" && len(dr.solution.Varied) > 1
+	if p.Target() == Retention && len(p.Varied()) > 1 || changesAll || raisesLimits {
 		own.Next = append(own.Next, brief.Step{Type: "--topic NAME", For: "solve one topic, and keep the others as they are"})
 	}
 }
@@ -78,7 +78,7 @@ func (dr *drafter) addNextSteps(d *brief.Draft, own *brief.Entry) {
 // stepToBalance returns the export that creates the topics balanced, or that moves them if all exist.
 func (dr *drafter) stepToBalance() brief.Step {
 	command := "partsize export --format reassignment" //text:no
-	if slices.Contains(dr.problem.Running, false) {
+	if slices.Contains(dr.problem.Running(), false) {
 		command = "partsize export --format kafka-topics" //text:no
 	}
 	return brief.Step{Type: command, For: "the commands that balance"}
@@ -95,11 +95,11 @@ func (dr *drafter) topicToConfigure() *TopicResult {
 	switch {
 	case solved < 0, len(r.Topics) > 1 && p.ChosenName() == "":
 		return nil
-	case p.Input.IsDiskUsage(r.Topics[solved].Name): // it stands for the used space, and is no real topic
+	case p.Input().IsDiskUsage(r.Topics[solved].Name): // it stands for the used space, and is no real topic
 		return nil
 	case a.KeepsLimits, a.SizeLimit == search.NoSizeLimit && !dr.hasSizeLimit(), a.Retention == units.Unlimited: // today's size limits fit
 		return nil
-	case p.Input.IsChange && dr.losses.mayLose(a): // the change rests on an assumed retention
+	case p.Input().IsChange && dr.losses.mayLose(a): // the change rests on an assumed retention
 		return nil
 	case r.Paused != nil: // the topic must keep its retention until its move has ended
 		return nil
@@ -112,15 +112,15 @@ func (dr *drafter) stepToConfigure(topic *TopicResult) brief.Step {
 	p, a := dr.problem, dr.attempt
 	config, replacesTotal := dr.withoutDefaultTotal(topic.Config)
 	name := ""
-	if len(p.Topics.Topics) > 1 {
+	if len(p.Topics().Topics) > 1 {
 		name = core.Printable(topic.Name)
 	}
 	cut := dr.losses.cutBy(a).Worded()
 	purpose := brief.SetOnTopic{Deletes: dr.losses.solvedLosses(a, cut) != nil, MayDelete: replacesTotal || dr.losses.mayLose(a)}
-	if limit := cut.Limit(); limit.HasThreshold && p.Target == SizeLimit {
+	if limit := cut.Limit(); limit.HasThreshold && p.Target() == SizeLimit {
 		purpose.Threshold = &limit.Threshold
 	}
-	step := brief.Step{Type: dr.solution.settingsOf(config, name), For: purpose.Phrase(brief.Words{Units: p.Units}).String(), SetsValue: true}
+	step := brief.Step{Type: dr.solution.settingsOf(config, name), For: purpose.Phrase(brief.Words{Units: p.Units()}).String(), SetsValue: true}
 	if dr.leading() != a { // the configs are for the second figure of the headline
 		step.For = fmt.Sprintf("without balancing, %s", step.For)
 	}
@@ -134,9 +134,9 @@ func (dr *drafter) withoutDefaultTotal(solved map[string]int64) (config map[stri
 	if _, tiered := solved["local.retention.ms"]; !tiered {
 		return solved, false
 	}
-	t := &p.Topics.Topics[p.Varied[0]]
-	in := p.Topics.TopicInput(t)
-	if in.IsSet("retention.ms") && !p.Service.IsDefault(t, "retention.ms") {
+	t := &p.Topics().Topics[p.Varied()[0]]
+	in := p.Topics().TopicInput(t)
+	if in.IsSet("retention.ms") && !p.Service().IsDefault(t, "retention.ms") {
 		return solved, false
 	}
 	if solved["retention.ms"] != int64(in.Value(conf.RetentionMs)) {

@@ -20,18 +20,18 @@ import (
 func (dr *drafter) addTodaysDisks(d *brief.Draft) {
 	p := dr.problem
 	w := dr.attempt.Workload.Sizes
-	if p.Target != Disk || p.Disk == 0 || d.UsesGrowth { // the simulated date would be too late
+	if !p.DiskIsOpen() || p.Disk() == 0 || d.UsesGrowth { // the simulated date would be too late
 		return
 	}
-	if len(p.Template.Brokers) != dr.attempt.Brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
+	if len(p.Template().Brokers) != dr.attempt.Brokers || !slices.ContainsFunc(w.Topics, isAssigned) {
 		return // the answer is not for the replicas as they are placed today
 	}
-	at, err := usage.Evaluate(w, usage.NewPlacement(p.Template, w.Topics)).FullAt()
-	if w.CloseUp(at) > 0 && p.Scenario.IsRunning() && !p.Input.IsChange {
+	at, err := usage.Evaluate(w, usage.NewPlacement(p.Template(), w.Topics)).FullAt()
+	if w.CloseUp(at) > 0 && p.Scenario().IsRunning() && !p.Input().IsChange {
 		return // the answer gets the exact time from a simulation of today's cluster
 	}
 	if err == nil && at != units.Never {
-		fill := brief.TodaysDisksFill{At: at, IsChanged: p.Input.IsChange && !p.Scenario.ChangesNothing()}
+		fill := brief.TodaysDisksFill{At: at, IsChanged: p.Input().IsChange && !p.Scenario().ChangesNothing()}
 		d.NamesDeadline = !fill.IsChanged
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: fill})
 	}
@@ -45,11 +45,11 @@ func (dr *drafter) addFromToday(d *brief.Draft, a *search.Attempt) {
 	if growth.Grows() && a.Fits { // otherwise the cause has it
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.IncludesGrowth(growth.Time)})
 	}
-	if p.Target != Disk || a.Way == nil || !a.Overshoots || !a.Fits || a.Workload.Growing() || !p.Service.PerBroker() {
+	if !p.DiskIsOpen() || a.Way == nil || !a.Overshoots || !a.Fits || a.Workload.Growing() || !p.Service().PerBroker() {
 		return
 	}
 	e := usage.Evaluate(a.Workload.Sizes.Settled(), a.Placement)
-	worst, err := e.WorstFuture(growth, p.Survive)
+	worst, err := e.WorstFuture(growth, p.Survive())
 	later := a.OnDiskFor(e.WithMargin(worst.Peak().Fullest))
 	if err != nil || later.Disk > a.Disk-a.Disk/5 {
 		return
@@ -66,7 +66,7 @@ func (dr *drafter) addFromToday(d *brief.Draft, a *search.Attempt) {
 // addBrokersAfterUploads names the fewer brokers that a change to tiered storage needs later. The solved count must still hold today's records.
 func (dr *drafter) addBrokersAfterUploads(d *brief.Draft, a *search.Attempt) {
 	delta := cluster.DeltaOf(a.Topics)
-	if dr.problem.Target != Brokers || !a.Fits || delta == nil || !slices.ContainsFunc(delta.Topics(), cluster.TopicChange.StartsTiering) {
+	if !dr.problem.BrokersAreOpen() || !a.Fits || delta == nil || !slices.ContainsFunc(delta.Topics(), cluster.TopicChange.StartsTiering) {
 		return
 	}
 	fewer, err := search.Solve(dr.problem, dr.progress, search.Limits{OnlySettled: true})
@@ -80,17 +80,17 @@ func (dr *drafter) addBrokersAfterUploads(d *brief.Draft, a *search.Attempt) {
 func (dr *drafter) addWithoutLocalRetention(d *brief.Draft) {
 	p := dr.problem
 	hasOne := func(i int) bool {
-		return p.Topics.TopicInput(&p.Topics.Topics[i]).IsSet("local.retention.ms")
+		return p.Topics().TopicInput(&p.Topics().Topics[i]).IsSet("local.retention.ms")
 	}
-	if dr.solution.headline.value.Sought != brief.LocalRetention || slices.ContainsFunc(p.Varied, hasOne) {
+	if dr.solution.headline.value.Sought != brief.LocalRetention || slices.ContainsFunc(p.Varied(), hasOne) {
 		return
 	}
-	at, interval := fillingInterval(dr.attempt, p.Topics)
+	at, interval := fillingInterval(dr.attempt, p.Topics())
 	if at == units.Never {
 		return
 	}
 	// With a year of retention, an interval is longer than a day. So the time until the end of that interval is simulated again.
-	sooner := *p.Topics
+	sooner := *p.Topics()
 	sooner.Horizon = at + 2*interval
 	if exact, _ := fillingInterval(dr.attempt, &sooner); exact != units.Never {
 		at = exact
@@ -115,21 +115,21 @@ func (dr *drafter) addFreedSpace(d *brief.Draft) {
 	a := dr.attempt
 	d.HasSolvedValue = true
 	isAllSized := cluster.DiskUsageOf(a.Topics) == nil && a.Topics.WithRest() == nil && cluster.UnsizedTopics(a.Topics) == nil
-	if isAllSized && !dr.problem.Input.ListsLevels || dr.atTraffic != nil { // a limit at the known traffic has the conditions of its comparison
+	if isAllSized && !dr.problem.Input().ListsLevels || dr.atTraffic != nil { // a limit at the known traffic has the conditions of its comparison
 		return
 	}
 	deciding := dr.solution.deciding()
 	worst := usage.Case{Failure: failures[deciding.Kind], Fullest: deciding.Fullest}
 	worst.Peak = deciding.Future().Level()
-	fit.AddFreedSpace(d, dr.problem.Topics, a.Topics, a.Evaluate(), deciding.Future(), worst, usage.Ceiling{})
+	fit.AddFreedSpace(d, dr.problem.Topics(), a.Topics, a.Evaluate(), deciding.Future(), worst, usage.Ceiling{})
 }
 
 // staysOnTodaysDisks reports whether an attempt continues from disk.used on today's brokers, so that no replica has to move.
 func (dr *drafter) staysOnTodaysDisks(a *search.Attempt) bool {
 	p := dr.problem
 	c := a.Placement.Cluster
-	mayHaveAssignment := len(p.Existing) > 0 || cluster.NamesBrokers(p.Topics) // a search for brokers does not use it
-	return p.Input.IsChange && c.Used != nil && c.Used.IsOn(c) && !c.Balanced && !mayHaveAssignment && !cluster.ChangesReplication(a.Topics)
+	mayHaveAssignment := len(p.Existing()) > 0 || cluster.NamesBrokers(p.Topics()) // a search for brokers does not use it
+	return p.Input().IsChange && c.Used != nil && c.Used.IsOn(c) && !c.Balanced && !mayHaveAssignment && !cluster.ChangesReplication(a.Topics)
 }
 
 // AddStoredData withholds the all-clear from a solution if today's data alone fills one of the given disks. The searches on such disks

@@ -55,12 +55,12 @@ func (ad *adviser) with(p *problem.Problem, settings conf.Edits) (*problem.Probl
 	if err != nil || !changesSegments(settings) {
 		return fixed, err
 	}
-	for i := range min(len(p.Topics.Topics), len(fixed.Topics.Topics)) {
-		if cluster.LogOf(fixed.Topics, &fixed.Topics.Topics[i]).SegmentBytes < remedy.LeastSegment(cluster.LogOf(p.Topics, &p.Topics.Topics[i])) {
+	for i := range min(len(p.Topics().Topics), len(fixed.Topics().Topics)) {
+		if cluster.LogOf(fixed.Topics(), &fixed.Topics().Topics[i]).SegmentBytes < remedy.LeastSegment(cluster.LogOf(p.Topics(), &p.Topics().Topics[i])) {
 			return nil, errHarmfulSegments
 		}
 	}
-	if fixed.Backlog(fixed.Topics, fixed.BrokersOf(max(fixed.Brokers, fixed.FewestBrokers()))) != nil {
+	if fixed.Backlog(fixed.Topics(), fixed.BrokersOf(max(fixed.Brokers(), fixed.FewestBrokers()))) != nil {
 		return nil, errHarmfulSegments
 	}
 	return fixed, nil
@@ -122,7 +122,7 @@ func (w words) answerAfter(before, found *search.Attempt, settings conf.Edits) s
 		answer = fmt.Sprintf("%s, if you raise vm.max_map_count", answer)
 	}
 	if settings.Has("brokers") {
-		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: w.problem.Units}).String()
+		return brief.OnMoreBrokers{Effect: answer}.Phrase(brief.Words{Units: w.problem.Units()}).String()
 	}
 	return fit.WithRemoteSegments(answer, before.Topics, settings)
 }
@@ -148,7 +148,7 @@ func withAssumedCounts(answer string, before, found *search.Attempt) string {
 
 // exceedsMaps reports whether a broker of an attempt needs more memory maps than Linux allows. No other fault of a topic is a failure.
 func (w words) exceedsMaps(a *search.Attempt) bool {
-	return w.problem.Service.PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.Topics), a.Brokers, w.problem.Units, a.Progress.Alive), fit.IsTooManyMaps)
+	return w.problem.Service().PerBroker() && slices.ContainsFunc(fit.FaultsWhile(fit.Suspects(a.Topics), a.Brokers, w.problem.Units(), a.Progress.Alive), fit.IsTooManyMaps)
 }
 
 func (ad *adviser) fix(settings conf.Edits, answer string) testedFix {
@@ -158,10 +158,10 @@ func (ad *adviser) fix(settings conf.Edits, answer string) testedFix {
 // onUsedSpace adds that condition to the result of a fix, if it needs it and the answer itself does not.
 func (ad *adviser) onUsedSpace(settings conf.Edits, result string) string {
 	p := ad.problem
-	if cluster.DiskUsageOf(p.Topics) == nil || cluster.ShrinksUsedSpace(p.Topics, p.Topics) {
+	if cluster.DiskUsageOf(p.Topics()) == nil || cluster.ShrinksUsedSpace(p.Topics(), p.Topics()) {
 		return result
 	}
-	if fixed, err := ad.with(p, settings); err == nil && !cluster.ShrinksUsedSpace(p.Topics, fixed.Topics) {
+	if fixed, err := ad.with(p, settings); err == nil && !cluster.ShrinksUsedSpace(p.Topics(), fixed.Topics()) {
 		return result
 	}
 	return brief.Words{}.Join(", ", brief.Text(result), brief.IfAllFollows{}).String()

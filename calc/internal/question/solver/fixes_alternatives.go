@@ -28,8 +28,8 @@ func (ad *adviser) addAlternatives() {
 	r.Alternatives = []Fix{}
 	// If no retention of an hour fits, smaller segments may replace the answer itself; see [adviser.requireSegments]. That must be checked
 	// even for a caller that wants only the answer.
-	mayDecide := p.Target == Retention && (!a.Fits || a.Retention < units.Hour)
-	if p.Service.Limits.Scope == provider.ReservedStorage {
+	mayDecide := p.Target() == Retention && (!a.Fits || a.Retention < units.Hour)
+	if p.Service().Limits.Scope == provider.ReservedStorage {
 		return // a reservation follows the service's formula, not the placement or the deletion of segments
 	}
 	if ad.wanted.AnswerOnly && !mayDecide {
@@ -59,7 +59,7 @@ func (ad *adviser) addAlternatives() {
 		// The sentence is withdrawn from the first screen if that screen has the other answer already: in the fix that offers to balance
 		// (!Balanced), in a headline with both figures (showsBoth), or in the line about Kafka's placement (isOnlyBalanced). r.Sentence
 		// keeps the text.
-		if !p.Template.Balanced || r.showsBoth() || r.both.isOnlyBalanced() {
+		if !p.Template().Balanced || r.showsBoth() || r.both.isOnlyBalanced() {
 			r.findings.shown = findings
 		}
 		if !a.Fits { // balanced replicas fit, so only Kafka's placement is too uneven
@@ -112,7 +112,7 @@ func (ad *adviser) addAlternatives() {
 		// A retention is useless if none fits, or if it is below an hour and smaller segments allow over ten times as much. The answer is
 		// then withdrawn. Only a solved retention can be judged like this, so for other targets the setting is an alternative.
 		useless := !a.Fits || (a.Retention < units.Hour && a.Retention < other.Retention/10)
-		if p.Target == Retention && useless {
+		if p.Target() == Retention && useless {
 			ad.requireSegments(other, smaller, answer)
 		} else {
 			add(settings, text)
@@ -124,7 +124,7 @@ func (ad *adviser) addAlternatives() {
 // then spreads the replicas of each topic evenly over its log directories.
 func (ad *adviser) diskIfCreatedApart() (disk units.Bytes, smaller bool) {
 	a := ad.attempt
-	if ad.problem.Target != Disk || !a.Fits || a.Costly || !usage.InOneRequest(a.Limiting.Seed) || slices.Contains(ad.problem.Running, true) {
+	if !ad.problem.DiskIsOpen() || !a.Fits || a.Costly || !usage.InOneRequest(a.Limiting.Seed) || slices.Contains(ad.problem.Running(), true) {
 		return 0, false
 	}
 	apart := a.Evaluate().OneTopicAtATime()
@@ -145,7 +145,7 @@ func (ad *adviser) requireSegments(smaller *search.Attempt, setting conf.Edit, a
 		r.Topics[i].Config = nil
 	}
 	r.headline.misfit = brief.OnlyWith{Answer: ad.words.answer(smaller), Key: setting.Key, Value: setting.Value}
-	r.Headline = format.SpellOut(r.headline.misfit.Phrase(brief.Words{Units: ad.problem.Units}).Capital())
+	r.Headline = format.SpellOut(r.headline.misfit.Phrase(brief.Words{Units: ad.problem.Units()}).Capital())
 	r.Problems = []Problem{{Key: setting.Key, Text: "with the current segment settings, the active segments leave no room for a useful retention; " +
 		"Kafka deletes only whole, rolled segments"}}
 	r.Sentence = format.Sentence(r.Problems[0].Text)
@@ -157,13 +157,13 @@ func (ad *adviser) requireSegments(smaller *search.Attempt, setting conf.Edit, a
 
 // otherPlacement returns the other value of placement, and a sentence with its answer.
 func (ad *adviser) otherPlacement(both *placements) (value, text string) {
-	if !ad.problem.Template.Balanced {
+	if !ad.problem.Template().Balanced {
 		return "balanced", fmt.Sprintf("After a reassignment that levels the bytes (placement=balanced), the answer is %s.", ad.words.answer(both.balanced))
 	}
 	answer := "nothing fits"
 	if both.kafka.Fits {
 		answer = fmt.Sprintf("the answer is %s", ad.words.answer(both.kafka))
-	} else if ad.problem.Target == Brokers && both.kafka.CutShort {
+	} else if ad.problem.BrokersAreOpen() && both.kafka.CutShort {
 		// The search ended at its maximum count, so more brokers may fit, and the figure is "over N brokers". For a throughput, CutShort
 		// only means that no upper bound was found, which is no reason to doubt "nothing fits".
 		answer = fmt.Sprintf("the answer is %s", ad.words.figure(both.kafka))
@@ -200,13 +200,13 @@ func lacksLocalRetention(a *search.Attempt) (largest *cluster.Topic) {
 // size limit is below four segments, or, for the other targets, if smaller segments could free more than a fifth of the data.
 func (ad *adviser) smallerSegments() (setting conf.Edit, matter bool) {
 	p, a := ad.problem, ad.attempt
-	if p.Target == SizeLimit { // any partition may reach the limit, so only the size of a segment counts
+	if p.Target() == SizeLimit { // any partition may reach the limit, so only the size of a segment counts
 		// A replica can exceed its limit by one segment, which below four segments is over a fifth of its size. If nothing fits,
 		// a.SizeLimit is no answer but the smallest limit that was tried, and [adviser.testedFixes] has tried smaller segments already.
 		hasLimit := a.Fits && a.SizeLimit != search.NoSizeLimit
-		return conf.SegmentBytes.ToText("128MiB"), hasLimit && a.SizeLimit < 4*cluster.LogOf(a.Topics, &a.Topics.Topics[p.Varied[0]]).SegmentBytes
+		return conf.SegmentBytes.ToText("128MiB"), hasLimit && a.SizeLimit < 4*cluster.LogOf(a.Topics, &a.Topics.Topics[p.Varied()[0]]).SegmentBytes
 	}
-	return soonerRoll(a.Workload, p.Target == Retention)
+	return soonerRoll(a.Workload, p.Target() == Retention)
 }
 
 // soonerRoll is [adviser.smallerSegments] for topics that their retention time limits. solvesTime reports that this time is the answer.

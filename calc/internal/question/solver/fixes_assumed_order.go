@@ -61,7 +61,7 @@ func (ad *adviser) acceptedOrder() (fix testedFix, found bool) {
 			continue
 		}
 		answer, w := "the service accepts the topics", words{next.Problem}
-		if next.Problem.Service.PerBroker() || next.Problem.Target != Disk {
+		if next.Problem.Service().PerBroker() || !next.Problem.DiskIsOpen() {
 			answer = w.answerAfter(ad.attempt, next, settings)
 		} else if order.Storage != nil {
 			answer = fmt.Sprintf("%s for the instance", w.storageText(*order.Storage))
@@ -79,13 +79,13 @@ func (ad *adviser) changesOnlyAssumed(f provider.Fix) bool {
 	isAssumed := func(p conf.Edit) bool {
 		switch key := p.Key; key {
 		case "plan", "units", "throughput", "edition", "broker.size": // an option that only another plan uses is not listed
-			return isListed(key) || ad.problem.Service.Option(key) == ""
+			return isListed(key) || ad.problem.Service().Option(key) == ""
 		case "brokers":
 			return isListed(key)
 		case "partitions":
 			name := p.Topic
-			isOfOneTopic := name != "" || len(ad.problem.Topics.Topics) == 1
-			return isOfOneTopic && cluster.ChoicesOf(ad.problem.Topics).Partitions[cmp.Or(name, ad.problem.Topics.Topics[0].Name)] > 0
+			isOfOneTopic := name != "" || len(ad.problem.Topics().Topics) == 1
+			return isOfOneTopic && cluster.ChoicesOf(ad.problem.Topics()).Partitions[cmp.Or(name, ad.problem.Topics().Topics[0].Name)] > 0
 		}
 		return false
 	}
@@ -95,6 +95,6 @@ func (ad *adviser) changesOnlyAssumed(f provider.Fix) bool {
 // changesOf returns the settings of a service's fix, without the storage if that is solved for.
 func (ad *adviser) changesOf(f provider.Fix) conf.Edits {
 	return slices.DeleteFunc(f.Edits(), func(p conf.Edit) bool {
-		return ad.problem.Target == Disk && p.Topic == "" && (p.Sets(conf.Disk) || p.Key == "storage") && ad.problem.Service.Option(p.Key) == ""
+		return ad.problem.DiskIsOpen() && p.Topic == "" && (p.Sets(conf.Disk) || p.Key == "storage") && ad.problem.Service().Option(p.Key) == ""
 	})
 }

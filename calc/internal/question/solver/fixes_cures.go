@@ -49,7 +49,7 @@ func (ad *adviser) firstThatWorks(key conf.ID, values iter.Seq[string]) (fix tes
 // frequentChecks shortens the time between two retention checks, if the writes of that time are what does not fit. The interval is a broker
 // property, so it is offered only for self-managed brokers.
 func (ad *adviser) frequentChecks() (fix testedFix, ok bool) {
-	if ad.problem.Service.Offer != nil || !ad.solution.sheet.sum().waitsForChecks() {
+	if ad.problem.Service().Offer != nil || !ad.solution.sheet.sum().waitsForChecks() {
 		return fix, false
 	}
 	return ad.firstThatWorks(conf.LogRetentionCheckIntervalMs, slices.Values([]string{"1min", "30s", "10s"}))
@@ -66,7 +66,7 @@ func (ad *adviser) quarteredSegments() (fix testedFix, ok bool) {
 		segment = max(segment, a.Workload.Profiles[i].Scenario.Log().SegmentBytes)
 	}
 	// The other topics would get these segments too, so the arithmetic decides only if there are none.
-	hasArithmetic := p.Target == SizeLimit && !p.LimitsReservation() && len(p.Varied) == len(a.Topics.Topics)
+	hasArithmetic := p.Target() == SizeLimit && !p.LimitsReservation() && len(p.Varied()) == len(a.Topics.Topics)
 	var sizes []string
 	for size := range geometric(int64(segment)/4, 1, 4, func(n int64) units.Bytes { return max(units.MiB, units.Bytes(n)) }) {
 		if !hasArithmetic || a.AllowsSizeLimit(size) {
@@ -83,11 +83,11 @@ func (ad *adviser) quarteredSegments() (fix testedFix, ok bool) {
 // topics; see [adviser.splitOversized] for several. With a throughput per partition (produce), more partitions would only add data.
 func (ad *adviser) partitionPerBroker() (fix testedFix, ok bool) {
 	p, a := ad.problem, ad.attempt
-	if len(a.Topics.Topics) != 1 || p.Running[0] || p.Scenario.Given("produce") != nil {
+	if len(a.Topics.Topics) != 1 || p.Running()[0] || p.Scenario().Given("produce") != nil {
 		return fix, false
 	}
 	// Kafka places replicas evenly if there is one partition per broker. A margin of 3 % covers the extra active segments.
-	onePerBroker := int64(a.Workload.Sizes.EvenBrokers(p.UsageLimit(p.Disk)))*103/100 + 1
+	onePerBroker := int64(a.Workload.Sizes.EvenBrokers(p.UsageLimit(p.Disk())))*103/100 + 1
 	t := &a.Topics.Topics[0]
 	var counts []string
 	for n := range geometric(max(onePerBroker, int64(t.Partitions)+1), 2, 1, func(n int64) int { return int(n) }) {
@@ -118,12 +118,12 @@ func (ad *adviser) largerDisk() (fix testedFix, ok bool) {
 
 // largestDisk returns the least that a fix may give each broker, so that no disk shrinks. It is 0 if the disks are equal.
 func largestDisk(p *problem.Problem) units.Bytes {
-	return max(p.Input.LargestListed, fit.Disks{Scenario: p.Scenario, Cluster: cluster.BrokersOf(p.Topics)}.LargestOfEach())
+	return max(p.Input().LargestListed, fit.Disks{Scenario: p.Scenario(), Cluster: cluster.BrokersOf(p.Topics())}.LargestOfEach())
 }
 
 // moreBrokers starts with the brokers that the request needs, if they are a reasonable fix.
 func (ad *adviser) moreBrokers() (fix testedFix, ok bool) {
-	if ad.problem.LimitsReservation() || !ad.problem.Scenario.OffersMoreBrokers() {
+	if ad.problem.LimitsReservation() || !ad.problem.Scenario().OffersMoreBrokers() {
 		return fix, false
 	}
 	counts, given := ad.brokerCounts(), ad.attempt.Brokers
@@ -139,24 +139,24 @@ func (ad *adviser) brokerCounts() iter.Seq[string] {
 	p, a := ad.problem, ad.attempt
 	count := func(n int64) string { return strconv.FormatInt(n, 10) }
 	from := 2 * int64(a.Brokers)
-	if largest := p.Service.Limits.MaxDisk; p.Target == Disk && largest > 0 {
+	if largest := p.Service().Limits.MaxDisk; p.DiskIsOpen() && largest > 0 {
 		if fewest, ok := a.FewestBrokersWith(largest); ok {
 			from = int64(fewest)
 		}
 		// That count is tried, and then up to two more brokers in each rack.
 		return func(yield func(string) bool) {
-			for i := int64(0); i < 3 && yield(count(from+i*int64(p.Racks))); i++ {
+			for i := int64(0); i < 3 && yield(count(from+i*int64(p.Racks()))); i++ {
 			}
 		}
 	}
 	// Otherwise the count doubles each time, for as long as it is a reasonable fix.
-	sold := p.Scenario.SoldBrokers()
+	sold := p.Scenario().SoldBrokers()
 	return func(yield func(string) bool) {
 		for n := from; n <= int64(usage.ReasonableBrokers(a.Brokers)); n *= 2 {
 			if i := slices.IndexFunc(sold, func(brokers int) bool { return int64(brokers) >= n }); i >= 0 {
 				n = int64(sold[i])
 			}
-			if onSale := int64(p.Scenario.AtMostSold(int(n))); !yield(count(onSale)) || onSale < n {
+			if onSale := int64(p.Scenario().AtMostSold(int(n))); !yield(count(onSale)) || onSale < n {
 				return
 			}
 		}
@@ -167,7 +167,7 @@ func (ad *adviser) brokerCounts() iter.Seq[string] {
 // question, and if nothing fits.
 func (ad *adviser) hardwareForRequest(target Target) *search.Attempt {
 	p := ad.problem
-	if p.Target != Retention || !p.Input.IsChange {
+	if p.Target() != Retention || !p.Input().IsChange {
 		return nil
 	}
 	other, err := p.For(target, ad.progress)

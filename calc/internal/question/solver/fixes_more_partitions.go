@@ -41,11 +41,11 @@ const mostListedSettings = 5
 
 // morePartitions returns the offer, or nil unless it is clearly better than Kafka's placement and within 25 % of the balanced one.
 func (ad *adviser) morePartitions(both *placements) *MorePartitions {
-	if !ad.problem.Target.IsHardware() || len(largestNewTopics(both.balanced)) > mostRoundedTopics {
+	if !ad.problem.Target().IsHardware() || len(largestNewTopics(both.balanced)) > mostRoundedTopics {
 		return nil
 	}
 	from, to := both.balanced.Brokers, both.balanced.Brokers
-	if ad.problem.Target == Brokers {
+	if ad.problem.BrokersAreOpen() {
 		to = withinQuarter(from) // the offer may use up to 25 % more brokers than balancing
 	}
 	return ad.firstOffer(both.balanced, false, from, to, func(a *search.Attempt) bool {
@@ -66,17 +66,17 @@ func (ad *adviser) splitOversized() *MorePartitions {
 	// No count fits, so the range starts at the count that perfectly even disks would need.
 	even := max(p.FewestBrokers(), a.Workload.Sizes.EvenBrokers(a.Limit()))
 	fits := func(*search.Attempt) bool { return true }
-	if offer := ad.firstOffer(a, p.Template.Balanced, even, withinQuarter(even), fits); offer != nil {
+	if offer := ad.firstOffer(a, p.Template().Balanced, even, withinQuarter(even), fits); offer != nil {
 		return offer
 	}
-	return ad.firstOffer(a, p.Template.Balanced, withinQuarter(even)+1, 2*even+p.Racks, fits) // a lost broker or a small cluster needs more
+	return ad.firstOffer(a, p.Template().Balanced, withinQuarter(even)+1, 2*even+p.Racks(), fits) // a lost broker or a small cluster needs more
 }
 
 // isOversized reports whether a partition of a topic is too large for any number of brokers. It is false unless the brokers are solved
 // for, because every other target adapts the disk or the size of the partition.
 func isOversized(a *search.Attempt, t *usage.Topic) bool {
-	room := a.Limit() / units.Bytes(a.Problem.Template.FewestDirs())
-	return a.Problem.Target == Brokers && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.Workload.Profiles[i].Peak > room })
+	room := a.Limit() / units.Bytes(a.Problem.Template().FewestDirs())
+	return a.Problem.BrokersAreOpen() && slices.ContainsFunc(t.Profiles, func(i int) bool { return a.Workload.Profiles[i].Peak > room })
 }
 
 // isWorthTrying reports whether a topic of an attempt may fit with more partitions, and can be simulated soon. A replica with a
@@ -84,7 +84,7 @@ func isOversized(a *search.Attempt, t *usage.Topic) bool {
 func isWorthTrying(a *search.Attempt, name string, count int) bool {
 	i := slices.IndexFunc(a.Topics.Topics, func(t cluster.Topic) bool { return t.Name == name })
 	k := slices.IndexFunc(a.Workload.Sizes.Topics, func(t usage.Topic) bool { return t.Name == name })
-	if a.Problem.Target != Brokers || i < 0 || k < 0 { // only a given disk and a simulated topic can rule out a count
+	if !a.Problem.BrokersAreOpen() || i < 0 || k < 0 { // only a given disk and a simulated topic can rule out a count
 		return true
 	}
 	t := &a.Topics.Topics[i]
@@ -98,7 +98,7 @@ func isWorthTrying(a *search.Attempt, name string, count int) bool {
 	// num/den is the hottest partition's new share of its throughput, such as 1/2 for twice as many even partitions.
 	num, den := cluster.HottestWith(t, count)
 	least := units.Bytes(intmath.MulDiv(int64(largest-largest/10), num, den)) // a margin of 10 % covers the phase of the segments
-	return least <= a.Limit()/units.Bytes(a.Problem.Template.FewestDirs())
+	return least <= a.Limit()/units.Bytes(a.Problem.Template().FewestDirs())
 }
 
 // firstOffer returns the first offer that isGood accepts, or nil. For numbers of brokers in the range from..to, it rounds the partition
@@ -108,14 +108,14 @@ func (ad *adviser) firstOffer(sized *search.Attempt, balanced bool, from, to int
 	p := ad.problem
 	// On a service that sells no disk per broker, the broker count is only assumed, so a multiple of it would not spread a topic evenly.
 	// Each count costs a simulation, which a caller that wants only the answer does not wait for.
-	if !p.Service.PerBroker() || ad.wanted.AnswerOnly {
+	if !p.Service().PerBroker() || ad.wanted.AnswerOnly {
 		return nil
 	}
 	const mostTries = 8
 	largest := largestNewTopics(sized)
 	group := 1
-	if p.Target == Brokers { // a given count must be tried as it is, even if the racks do not divide it
-		group = p.Racks // only equal racks are filled evenly
+	if p.BrokersAreOpen() { // a given count must be tried as it is, even if the racks do not divide it
+		group = p.Racks() // only equal racks are filled evenly
 	}
 	step := ((to-from)/group/mostTries + 1) * group // whole groups, and at most mostTries counts
 	for brokers := roundUp(from, group); brokers <= to && ad.progress.Alive(); brokers += step {
@@ -128,7 +128,7 @@ func (ad *adviser) firstOffer(sized *search.Attempt, balanced bool, from, to int
 		settings := ad.roundedCounts(sized.Topics, largest, brokers)
 		if a := ad.solveWithCounts(settings, balanced, brokers); a != nil && isGood(a) {
 			// They are "the largest topics" only if each of them gets a setting, and no existing topic may be larger.
-			return ad.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(p.Running, true))
+			return ad.describeOffer(a, settings, brokers, len(settings) == len(largest) && !slices.Contains(p.Running(), true))
 		}
 	}
 	return nil
@@ -145,7 +145,7 @@ func largestNewTopics(a *search.Attempt) (largest []*cluster.Topic) {
 	simulated := a.Workload.Sizes.Topics // a topic with a Count has that many equal entries here
 	for i, t := range a.Topics.Topics {
 		count := max(t.Count, 1)
-		if !a.Problem.Running[i] { // more partitions would not divide the data that a topic has already
+		if !a.Problem.Running()[i] { // more partitions would not divide the data that a topic has already
 			sizes[i] = a.Workload.BytesOf(&simulated[0]) * units.Bytes(count)
 			oversized[i] = isOversized(a, &simulated[0])
 			total += sizes[i]
@@ -189,7 +189,7 @@ func (ad *adviser) solveWithCounts(settings conf.Edits, balanced bool, brokers i
 		return nil
 	}
 	p = p.Under(balanced)
-	if p.Target == Brokers && !search.FitsOnBrokers(p, ad.progress, brokers) { // one attempt rules out most counts, and saves the search
+	if p.BrokersAreOpen() && !search.FitsOnBrokers(p, ad.progress, brokers) { // one attempt rules out most counts, and saves the search
 		return nil
 	}
 	if a, ok := search.SolveFix(p, ad.progress); ok {

@@ -17,10 +17,10 @@ import (
 
 // belowSegment returns the varied topics whose size limit is below segment.bytes.
 func belowSegment(a *search.Attempt) (topics []*cluster.Topic) {
-	if a.Problem.Target != SizeLimit || !a.Fits {
+	if a.Problem.Target() != SizeLimit || !a.Fits {
 		return nil
 	}
-	for _, i := range a.Problem.Varied {
+	for _, i := range a.Problem.Varied() {
 		t := &a.Topics.Topics[i]
 		log := cluster.LogOf(a.Topics, t)
 		if _, limit := log.LocalRetention(); 0 <= limit && limit < log.SegmentBytes {

@@ -32,7 +32,7 @@ type cuttable struct {
 // does not apply retention to that replica. If today's time is only assumed, nobody knows what a shorter one would delete.
 func (ad *adviser) cuttableTopics() (all []cuttable) {
 	p, a := ad.problem, ad.attempt
-	w, paused := a.Workload, p.Input.Paused
+	w, paused := a.Workload, p.Input().Paused
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i := range a.Topics.Topics {
 		t, first := &a.Topics.Topics[i], next
@@ -43,8 +43,8 @@ func (ad *adviser) cuttableTopics() (all []cuttable) {
 		if c.key == "" || limit.IsForever(c.retention) || !p.Written(t) || !p.MayCut(t) || cluster.RetentionAssumed(t) || slices.Contains(paused, t.Name) {
 			continue
 		}
-		c.isGiven = in.IsSet(c.key) && !p.Service.IsDefault(t, c.key)
-		if p.Target == Brokers { // more brokers can share any total, so only the largest replica counts
+		c.isGiven = in.IsSet(c.key) && !p.Service().IsDefault(t, c.key)
+		if p.BrokersAreOpen() { // more brokers can share any total, so only the largest replica counts
 			for _, k := range w.Topics[first].Profiles {
 				c.bytes = max(c.bytes, w.Profiles[k].Peak)
 			}
@@ -65,7 +65,7 @@ func (ad *adviser) shorterRetention() (fix testedFix, ok bool) {
 	const whole = 1 << 40
 	all := ad.cuttableTopics()
 	start := int64(whole / 2)
-	if largest := ad.problem.Service.Limits.MaxDisk; ad.problem.Target == Disk && 0 < largest && largest < a.Disk {
+	if largest := ad.problem.Service().Limits.MaxDisk; ad.problem.DiskIsOpen() && 0 < largest && largest < a.Disk {
 		// a.Disk is the solved size, so the excess is known: 20 TB on a service that sells 16 TB needs 80 % of the time. A margin of 2 %
 		// covers whole segments.
 		start = intmath.MulDiv(whole, int64(largest)*98/100, int64(a.Disk))
@@ -97,9 +97,9 @@ func (ad *adviser) shorterRetention() (fix testedFix, ok bool) {
 // longer to check. A fix that needs over twice the balanced brokers of the attempt without it is not worth its deletions.
 func (ad *adviser) fitsWith(settings conf.Edits) bool {
 	var limits search.Limits
-	if p := ad.problem; p.Target == Brokers {
+	if p := ad.problem; p.BrokersAreOpen() {
 		limits.AnyBrokers = true
-		limits.MostBrokers = max(2*ad.attempt.Workload.Sizes.EvenBrokers(p.UsageLimit(p.Disk)), usage.ReasonableBrokers(0))
+		limits.MostBrokers = max(2*ad.attempt.Workload.Sizes.EvenBrokers(p.UsageLimit(p.Disk())), usage.ReasonableBrokers(0))
 	}
 	a := ad.solveWith(settings, limits)
 	return a != nil && a.Fits
@@ -128,7 +128,7 @@ func (ad *adviser) cut(topics []cuttable) (settings conf.Edits) {
 	p := ad.problem
 	first := topics[0]
 	differs := func(c cuttable) bool { return !c.isGiven || c.key != first.key || c.retention != first.retention }
-	if len(topics) == len(p.Topics.Topics) && !slices.ContainsFunc(topics, differs) {
+	if len(topics) == len(p.Topics().Topics) && !slices.ContainsFunc(topics, differs) {
 		return p.ForAll(conf.Edit{Key: first.key, Value: first.shorter.Text()})
 	}
 	for _, c := range topics {

@@ -20,7 +20,7 @@ func (w words) refusal(err error) error {
 		return placementProblem(reason.Cause)
 	case *search.RemoteLimitTooLow:
 		return scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
-			reason.Has.ShortText(), reason.Topic, w.problem.Units.SettingUp(reason.Needs))
+			reason.Has.ShortText(), reason.Topic, w.problem.Units().SettingUp(reason.Needs))
 	case *search.Unbounded:
 		var errs []error
 		for _, t := range reason.Topics {
@@ -33,7 +33,7 @@ func (w words) refusal(err error) error {
 		return scenario.InputError("topic.produce", "the topics exceed the limit of 2 EiB; lower the throughput or the retention")
 	case search.ErrReservesTheSame:
 		return scenario.InputError("retention.ms", "without a retention time, the throughput does not change what %s reserves; set retention.ms, such as 3d",
-			w.problem.Service.Offer.Name)
+			w.problem.Service().Offer.Name)
 	}
 	return err
 }
@@ -61,7 +61,7 @@ func (w words) unbounded(t search.GrowingTopic, simulated units.Millis) *cluster
 	case search.DistantSizeLimit:
 		mistake.Text = fmt.Sprintf("topic %q does not reach retention.bytes in the time that can be simulated; set retention.ms, %s", t.Name, orHorizon)
 	case search.NoRetention:
-		if w.problem.Input.HasForm { // its form has a field for the horizon
+		if w.problem.Input().HasForm { // its form has a field for the horizon
 			mistake.Text = fmt.Sprintf("topic %q grows without limit, by %s per day with replicas; enter the time to plan for (horizon), such as 3y, or limit the retention", t.Name, w.size(t.PerDay))
 			break
 		}

@@ -166,7 +166,7 @@ type details struct {
 
 // newSolution returns a solution with the figures of an attempt that its sum needs.
 func newSolution(p *problem.Problem, a *search.Attempt, warnings []string) *Solution {
-	r := &Solution{Result: newResult(warnings), LogDirs: p.Template.FewestDirs(), BrokerWrites: a.Workload.Sizes.Writes(a.Brokers)}
+	r := &Solution{Result: newResult(warnings), LogDirs: p.Template().FewestDirs(), BrokerWrites: a.Workload.Sizes.Writes(a.Brokers)}
 	r.ClusterBytes = slices.Max(a.Evaluate().Total())
 	r.sheet = &sheet{problem: p, words: words{p}, solution: r, attempt: a}
 	return r

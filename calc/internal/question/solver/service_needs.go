@@ -22,7 +22,7 @@ import (
 // answerWithNeeds is [job.answer]. If the problem is the storage at a service, the answer has the size limits that keep the specified
 // retention times, and the plan, units, brokers or partitions with which the service accepts the topics.
 func (j job) answerWithNeeds(p *problem.Problem) (*Solution, error) {
-	if p.Service.Offer == nil || p.Target != Disk {
+	if p.Service().Offer == nil || !p.DiskIsOpen() {
 		return j.answer(p)
 	}
 	counts, limits := j.neededLimits(p)
@@ -53,9 +53,9 @@ func (j job) answerWithNeeds(p *problem.Problem) (*Solution, error) {
 // assumed partition counts with which a limit would exceed the service's maximum.
 func (j job) neededLimits(p *problem.Problem) (counts, limits conf.Edits) {
 	var timed []int
-	for i := range p.Topics.Topics {
-		t := &p.Topics.Topics[i]
-		if p.IsCutByDefault(p.Topics, t) && !limit.IsForever(cluster.LogOf(p.Topics, t).RetentionMs) { // no limit keeps records forever
+	for i := range p.Topics().Topics {
+		t := &p.Topics().Topics[i]
+		if p.IsCutByDefault(p.Topics(), t) && !limit.IsForever(cluster.LogOf(p.Topics(), t).RetentionMs) { // no limit keeps records forever
 			timed = append(timed, i)
 		}
 	}
@@ -66,22 +66,22 @@ func (j job) neededLimits(p *problem.Problem) (counts, limits conf.Edits) {
 	if err != nil {
 		return nil, nil // the answer is then for the default limits, and asks for others
 	}
-	req, _ := p.Service.Request(p.Topics) // the scenario has validated the options
+	req, _ := p.Service().Request(p.Topics()) // the scenario has validated the options
 	_, most := search.BoundsOf(req, "retention.bytes")
-	assumed := cluster.ChoicesOf(p.Topics).Partitions
+	assumed := cluster.ChoicesOf(p.Topics()).Partitions
 	for _, i := range timed {
-		t, size := &p.Topics.Topics[i], sizes[i]
+		t, size := &p.Topics().Topics[i], sizes[i]
 		// A throughput per partition or a skew would not be divided evenly among more partitions.
-		if in := p.Topics.TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
-			usable := p.Units.DownAsSetting(most) // the limit is rounded up as it is printed
+		if in := p.Topics().TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
+			usable := p.Units().DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))
 			counts = append(counts, p.ForTopic(t, conf.Partitions.To(times*int64(t.Partitions))))
 		}
-		limits = append(limits, p.ForTopic(t, conf.RetentionBytes.ToText(p.Units.SettingUp(size))))
+		limits = append(limits, p.ForTopic(t, conf.RetentionBytes.ToText(p.Units().SettingUp(size))))
 	}
 	differs := func(setting conf.Edit) bool { return setting.Value != limits[0].Value }
-	if len(limits) == len(p.Topics.Topics) && !slices.ContainsFunc(limits, differs) {
+	if len(limits) == len(p.Topics().Topics) && !slices.ContainsFunc(limits, differs) {
 		return counts, p.ForAll(limits[0].For(""))
 	}
 	return counts, limits
@@ -92,7 +92,7 @@ func (de *describer) addNeededLimits(r *Solution, a *search.Attempt) {
 	r.addNeeded(de.words.unknown().settings(a))
 	var limits conf.Edits
 	for _, i := range slices.Sorted(maps.Keys(a.NeededLimits)) {
-		limits = append(limits, de.problem.ForTopic(&a.Topics.Topics[i], conf.RetentionBytes.ToText(de.problem.Units.SettingUp(a.NeededLimits[i]))))
+		limits = append(limits, de.problem.ForTopic(&a.Topics.Topics[i], conf.RetentionBytes.ToText(de.problem.Units().SettingUp(a.NeededLimits[i]))))
 	}
 	r.addNeeds(nil, limits)
 }

@@ -17,11 +17,11 @@ import (
 // sparingRecords returns the problem without the named topics that would lose records only because they share the solved value. Those keep
 // what the change requests, or else what they have today, as long as the rest then fits.
 func (j job) sparingRecords(p *problem.Problem) *problem.Problem {
-	if len(p.Named) < 2 || p.Target == Throughput || p.LimitsByTime() {
+	if len(p.Named()) < 2 || p.Target() == Throughput || p.LimitsByTime() {
 		return p
 	}
 	floors := floors(p)
-	if p.Target == Retention && slices.Min(floors) == slices.Max(floors) { // any value cuts all or none, which needs no search
+	if p.Target() == Retention && slices.Min(floors) == slices.Max(floors) { // any value cuts all or none, which needs no search
 		return p
 	}
 	a, err := search.Solve(p, j.progress, search.Limits{})
@@ -29,15 +29,15 @@ func (j job) sparingRecords(p *problem.Problem) *problem.Problem {
 		return p
 	}
 	cut := cutBelow(floors, a)
-	if len(cut) == 0 || len(cut) == len(p.Named) {
+	if len(cut) == 0 || len(cut) == len(p.Named()) {
 		return p
 	}
 	var held []problem.HeldValue
-	for k, i := range p.Named {
-		t := &p.Topics.Topics[i]
-		isRaised := floors[k] < solvedValueOf(p, cluster.LogOf(p.Topics, t))
+	for k, i := range p.Named() {
+		t := &p.Topics().Topics[i]
+		isRaised := floors[k] < solvedValueOf(p, cluster.LogOf(p.Topics(), t))
 		if isRaised && slices.Contains(cut, t.Name) && !cluster.RetentionAssumed(t) { // an assumed value is never a setting
-			held = append(held, problem.HeldValue{Topic: t.Name, Key: p.SolvedKey(p.Topics.TopicInput(t)), Value: floors[k]})
+			held = append(held, problem.HeldValue{Topic: t.Name, Key: p.SolvedKey(p.Topics().TopicInput(t)), Value: floors[k]})
 		}
 	}
 	// The request comes first, unless it takes the room that the other topics need for today's records.
@@ -78,11 +78,11 @@ func (j job) cutsSome(p *problem.Problem) bool {
 
 // floors returns the lower of today's and the requested value for each named topic. That of a new topic is 0, because it has no records.
 func floors(p *problem.Problem) []int64 {
-	floors := make([]int64, len(p.Named))
-	for k, i := range p.Named {
-		t := &p.Topics.Topics[i]
-		if _, was := cluster.InBaseline(p.Topics, t); was != nil {
-			floors[k] = min(solvedValueOf(p, cluster.CurrentLog(p.Topics, t)), solvedValueOf(p, cluster.LogOf(p.Topics, t)))
+	floors := make([]int64, len(p.Named()))
+	for k, i := range p.Named() {
+		t := &p.Topics().Topics[i]
+		if _, was := cluster.InBaseline(p.Topics(), t); was != nil {
+			floors[k] = min(solvedValueOf(p, cluster.CurrentLog(p.Topics(), t)), solvedValueOf(p, cluster.LogOf(p.Topics(), t)))
 		}
 	}
 	return floors
@@ -92,7 +92,7 @@ func floors(p *problem.Problem) []int64 {
 func solvedValueOf(p *problem.Problem, log sim.LogConfig) int64 {
 	time, size := log.LocalRetention()
 	value := int64(time)
-	if p.Target == SizeLimit {
+	if p.Target() == SizeLimit {
 		value = int64(size)
 	}
 	if value < 0 || !log.Delete {
@@ -106,8 +106,8 @@ func cutBelow(floors []int64, a *search.Attempt) (names []string) {
 	first := 0 // index in the workload, where a topic with a Count has that many entries
 	for i := range a.Topics.Topics {
 		t := &a.Topics.Topics[i]
-		if k := slices.Index(a.Problem.Named, i); k >= 0 && solvedValueOf(a.Problem, cluster.LogOf(a.Topics, t)) < floors[k] {
-			if _, reached := a.KeptWithin(first); reached || a.Problem.Target == Retention {
+		if k := slices.Index(a.Problem.Named(), i); k >= 0 && solvedValueOf(a.Problem, cluster.LogOf(a.Topics, t)) < floors[k] {
+			if _, reached := a.KeptWithin(first); reached || a.Problem.Target() == Retention {
 				names = append(names, t.Name)
 			}
 		}

@@ -35,9 +35,9 @@ func (de *describer) stateFullestDisk(r *Solution, a *search.Attempt) {
 	used := format.Share(a.Limiting.Scaled+a.Growth, a.Disk)
 	result := fmt.Sprintf("fullest broker peaks at %s, which is %s of its disk", peak, used)
 	if r.LogDirs > 1 {
-		size := cmp.Or(a.Limiting.Size, p.Units.Up(a.Disk/units.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
+		size := cmp.Or(a.Limiting.Size, p.Units().Up(a.Disk/units.Bytes(r.LogDirs))) // Size is 0 if the disk is solved for
 		result = fmt.Sprintf("fullest log directory peaks at %s, which is %s of its %s", peak, used, de.words.size(size))
-		if p.Target == Disk { // the solved size holds only if it is divided like this; a given disk is divided already
+		if p.DiskIsOpen() { // the solved size holds only if it is divided like this; a given disk is divided already
 			r.headline.only = append(r.headline.only, brief.InLogDirs{Count: r.LogDirs, Size: size})
 		}
 	}
@@ -55,7 +55,7 @@ func (de *describer) stateFullestDisk(r *Solution, a *search.Attempt) {
 		r.Sentence = "" // an instance has no fullest broker, and the order says what it uses
 	}
 	if p.OrdersNothing() {
-		r.Sentence = fmt.Sprintf("%s manages storage itself, so there is no disk to buy", p.Service.Offer.Name)
+		r.Sentence = fmt.Sprintf("%s manages storage itself, so there is no disk to buy", p.Service().Offer.Name)
 		r.Notes = append(r.Notes, "The sizes are those that Apache Kafka would need.")
 	}
 	r.Sentence = strings.TrimSpace(r.order.sentence+" "+r.Sentence) + cluster.Premise(r.Assumed, len(r.Topics)) + "."
@@ -66,15 +66,15 @@ func (de *describer) stateFullestDisk(r *Solution, a *search.Attempt) {
 func (de *describer) noteWhatIsIncluded(r *Solution, a *search.Attempt) {
 	// If a failure decides a solved disk, the note gives the size without it, which follows from the normal peak. Another target would need
 	// a second search. With several log directories, a replaced broker may fill them unevenly, so the normal peak would not be enough.
-	if de.problem.Target == Disk && a.Limiting.Failure != usage.NoFailure && r.LogDirs == 1 {
+	if de.problem.DiskIsOpen() && a.Limiting.Failure != usage.NoFailure && r.LogDirs == 1 {
 		r.Notes = append(r.Notes, fmt.Sprintf("If you replace lost brokers instead of moving their replicas, %s per broker is enough.", de.words.sizeUp(a.SmallestDisk(r.FullestDirBytes))))
 	}
 	de.explainInternal(r, a)
 	if de.problem.OrdersVolumes() { // the user will buy and format volumes of this size
 		r.Notes = append(r.Notes, "Disk sizes are usable space. With its defaults, ext4 keeps about 7 % of a volume for itself.")
 	}
-	if de.problem.MaxUsage() != de.problem.Usage { // the service's threshold is below the user's limit
-		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), de.problem.Service.Offer.Name))
+	if de.problem.MaxUsage() != de.problem.Usage() { // the service's threshold is below the user's limit
+		r.Notes = append(r.Notes, fmt.Sprintf("The maximum disk usage is %s, because %s has a threshold there.", format.Percent(r.MaxUsagePermille), de.problem.Service().Offer.Name))
 	}
 	// Only with record.keys does the simulated log cleaner remove records. Without it, the size does not rest on a cleaner that keeps up.
 	if slices.ContainsFunc(a.Workload.Profiles, func(p cluster.Profile) bool {
@@ -106,7 +106,7 @@ func (de *describer) explainInternal(r *Solution, a *search.Attempt) {
 		r.Notes = append(r.Notes, fmt.Sprintf("Once the log cleaner runs, the internal topics and the metadata log need up to %s per broker.", bound))
 	case diskHoldsBoth && a.Disk-a.Internal > p.UsageLimit(a.Disk): // they fit into the headroom that max.disk.usage leaves
 		r.Notes = append(r.Notes, fmt.Sprintf("The headroom holds the internal topics and the metadata log, up to %s per broker.", bound))
-	case diskHoldsBoth && p.Service.Offer == nil: // the headroom line of the sum names them, so no finding repeats it
+	case diskHoldsBoth && p.Service().Offer == nil: // the headroom line of the sum names them, so no finding repeats it
 		r.Sentence += " " + fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound)
 	case diskHoldsBoth:
 		r.say(fmt.Sprintf("The internal topics and the metadata log can add %s per broker.", bound))
@@ -122,7 +122,7 @@ func (de *describer) warnOfRacks(r *Solution, a *search.Attempt) {
 	p := de.problem
 	const usualRacks = 3
 	// With at most one broker per rack, racks do not restrict where the lost replicas go.
-	if !p.RacksAssumed || p.Survive == usage.NoFailure || a.Brokers <= usualRacks {
+	if !p.Adjustments().RacksAssumed || p.Survive() == usage.NoFailure || a.Brokers <= usualRacks {
 		return
 	}
 	if other, err := a.TryPlacedAs(p.InRacks(usualRacks)); err == nil && other.Limiting.Scaled > a.Limit() {
@@ -137,7 +137,7 @@ func (de *describer) explainQuota(r *Solution, a *search.Attempt) {
 	if !a.ByQuota {
 		return
 	}
-	if de.problem.Target == Throughput {
+	if de.problem.Target() == Throughput {
 		r.headline.value.ByQuota = true
 		r.say(fmt.Sprintf("All partitions that a broker leads share %s. With a higher quota, the disks allow more.", upload.QuotaKey))
 		return
@@ -151,21 +151,21 @@ func (de *describer) explainQuota(r *Solution, a *search.Attempt) {
 func (de *describer) explainThroughputs(r *Solution, a *search.Attempt) {
 	p := de.problem
 	unknownRates := a.UnknownRates()
-	r.Inferred = measured.Inferred(cluster.Sizes(p.Topics)...)
+	r.Inferred = measured.Inferred(cluster.Sizes(p.Topics())...)
 	r.Unknown = unknownRates.Names()
-	r.details.inferred = cluster.InferredTable(p.Topics, p.Units)
+	r.details.inferred = cluster.InferredTable(p.Topics(), p.Units())
 	say := r.say
-	if len(p.Topics.Topics) == 1 && cluster.SizeOf(&p.Topics.Topics[0]).Applies() && cluster.DiskUsageOf(p.Topics) == nil {
-		only := cluster.SizeOf(&p.Topics.Topics[0])
-		r.fold(only.Implies(p.Units))
-		r.Notes = append(r.Notes, fmt.Sprintf("The size was measured with today's settings. To try others, use topic.produce=%s instead of the size.", only.Rate.Setting(p.Units)))
+	if len(p.Topics().Topics) == 1 && cluster.SizeOf(&p.Topics().Topics[0]).Applies() && cluster.DiskUsageOf(p.Topics()) == nil {
+		only := cluster.SizeOf(&p.Topics().Topics[0])
+		r.fold(only.Implies(p.Units()))
+		r.Notes = append(r.Notes, fmt.Sprintf("The size was measured with today's settings. To try others, use topic.produce=%s instead of the size.", only.Rate.Setting(p.Units())))
 	}
 	say(de.upperEndText(a))
-	say(cluster.MismatchText(p.Topics, p.Units))
-	if p.Target != SizeLimit { // the headline of that question says that partitions count at their limits
+	say(cluster.MismatchText(p.Topics(), p.Units()))
+	if p.Target() != SizeLimit { // the headline of that question says that partitions count at their limits
 		say(unknownRates.LimitText())
 	}
-	if p.Target != SizeLimit && r.Fits && unknownRates.AllAtLimits() {
+	if p.Target() != SizeLimit && r.Fits && unknownRates.AllAtLimits() {
 		// The last finding is LimitText, which is never empty if all topics are at their limits. It says that the limit is per
 		// partition, and that writes come on top. The sum on the first screen shows the former, so the finding is shortened to the
 		// latter. r.Sentence keeps the whole text, because it is also read without the sum. So does the finding if nothing fits.
@@ -175,26 +175,26 @@ func (de *describer) explainThroughputs(r *Solution, a *search.Attempt) {
 	if a.Growth > 0 {
 		leftOut = "Further growth is not included"
 	}
-	say(unknownRates.OpenText(leftOut, p.Units))
-	if p.Target == Retention && r.Fits && de.inferredFromDefault() {
+	say(unknownRates.OpenText(leftOut, p.Units()))
+	if p.Target() == Retention && r.Fits && de.inferredFromDefault() {
 		// The throughput was inferred from a size and Kafka's default retention, which may not be the real one. A solved time is
 		// proportional to that guess: if the size holds 1 day and not 7, the answer is 7 times too long. Other targets get no such condition.
 		r.headline.only = append(r.headline.only, brief.IfDefaultRetention{})
-		if !p.Input.IsChange { // a comparison asks for it
+		if !p.Input().IsChange { // a comparison asks for it
 			say("If today's retention differs, set retention.ms to it, and use --for retention.")
 		}
 	}
 	// A topic without a throughput counts without growth, so hardware is a minimum, and any other answer has a condition.
-	if p.AtTodaysSize != nil {
-		say(brief.Words{}.Sentences(brief.AtTodaysSize(cluster.TopicList(p.AtTodaysSize))))
+	if p.Adjustments().AtTodaysSize != nil {
+		say(brief.Words{}.Sentences(brief.AtTodaysSize(cluster.TopicList(p.Adjustments().AtTodaysSize))))
 	}
-	switch open := slices.Concat(cluster.NamesOf(unknownRates.Open), p.AtTodaysSize); {
+	switch open := slices.Concat(cluster.NamesOf(unknownRates.Open), p.Adjustments().AtTodaysSize); {
 	case !r.Fits: // there is no value to qualify
-	case len(open) > 0 && p.Target.IsHardware():
+	case len(open) > 0 && p.Target().IsHardware():
 		r.headline.value.AtLeast = true
 	case len(open) > 0:
 		r.headline.only = append(r.headline.only, brief.IfNoGrowth{Count: len(open), Names: cluster.TopicList(open)})
-	case unknownRates.Limited != nil && !unknownRates.Others && p.Target != SizeLimit:
+	case unknownRates.Limited != nil && !unknownRates.Others && p.Target() != SizeLimit:
 		// No topic has a throughput, so the value is for partitions at their size limits. A solved size limit says that by itself.
 		r.headline.value.AtLimits = true
 	}
@@ -202,8 +202,8 @@ func (de *describer) explainThroughputs(r *Solution, a *search.Attempt) {
 
 // inferredFromDefault reports whether the retention time that explains the size of a varied topic is only Kafka's default.
 func (de *describer) inferredFromDefault() bool {
-	return slices.ContainsFunc(de.problem.Varied, func(i int) bool {
-		size := cluster.SizeOf(&de.problem.Topics.Topics[i])
+	return slices.ContainsFunc(de.problem.Varied(), func(i int) bool {
+		size := cluster.SizeOf(&de.problem.Topics().Topics[i])
 		return size.Applies() && size.Source == measured.FromSize && size.DefaultRetention
 	})
 }
@@ -215,11 +215,11 @@ func (de *describer) upperEndText(a *search.Attempt) string {
 	if de.atTraffic != nil { // the search would only find the guaranteed limit again
 		return ""
 	}
-	upper, wide := cluster.AtUpperEnd(p.Topics)
+	upper, wide := cluster.AtUpperEnd(p.Topics())
 	if !wide || !a.Fits { // wide is false if the measured sizes leave only a narrow range of throughputs
 		return ""
 	}
-	if a.Growth > 0 && !p.Service.PerBroker() { // the observed growth of an instance stands for that range
+	if a.Growth > 0 && !p.Service().PerBroker() { // the observed growth of an instance stands for that range
 		return ""
 	}
 	other, err := search.Solve(p.WithTopics(upper.AsTrial()), de.progress, search.Limits{})

@@ -30,7 +30,7 @@ type unknown interface {
 
 // unknown returns that of the problem, which must have a target.
 func (w words) unknown() unknown {
-	switch p := w.problem; p.Target {
+	switch p := w.problem; p.Target() {
 	case Disk:
 		return solvedDisk{p, w}
 	case Brokers:

@@ -31,7 +31,7 @@ func (u solvedBrokers) answer(a *search.Attempt) string {
 	if a.Load().Rate < heavyWrites {
 		return u.figure(a)
 	}
-	return brief.Words{Units: u.problem.Units}.Join(", ", brief.Text(u.figure(a)), brief.Writes(a.Load())).String()
+	return brief.Words{Units: u.problem.Units()}.Join(", ", brief.Text(u.figure(a)), brief.Writes(a.Load())).String()
 }
 
 func (solvedBrokers) settings(a *search.Attempt) conf.Edits {
@@ -68,7 +68,7 @@ func (solvedBrokers) cures() []cure {
 // dependsOnLuck reports whether the answer of an attempt could differ with other random placements. A number of brokers does not
 // if no placement could do with fewer, and the disks have room to spare.
 func dependsOnLuck(a *search.Attempt) bool {
-	if a.Problem.Target == Brokers && a.Brokers == a.Problem.FewestBrokers() && a.Needs < a.Limit()/2 {
+	if a.Problem.BrokersAreOpen() && a.Brokers == a.Problem.FewestBrokers() && a.Needs < a.Limit()/2 {
 		return false
 	}
 	return a.Evaluate().PlacementsDiffer()
@@ -76,7 +76,7 @@ func dependsOnLuck(a *search.Attempt) bool {
 
 // luckNote says that a number of brokers is not certain, or returns "".
 func luckNote(kafka *search.Attempt) string {
-	if kafka.Problem.Target != Brokers || !kafka.Fits || !dependsOnLuck(kafka) {
+	if !kafka.Problem.BrokersAreOpen() || !kafka.Fits || !dependsOnLuck(kafka) {
 		return ""
 	}
 	return fmt.Sprintf("Kafka's placement is partly random, so even %d brokers can be too few.", kafka.Brokers)

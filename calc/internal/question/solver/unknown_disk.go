@@ -22,7 +22,7 @@ type solvedDisk struct {
 func (u solvedDisk) figure(a *search.Attempt) string { return u.words.diskText(a.Disk) }
 
 func (u solvedDisk) answer(a *search.Attempt) string {
-	if a.Disk <= u.problem.Scenario.ServiceDiskToday() { // a service does not shrink it
+	if a.Disk <= u.problem.Scenario().ServiceDiskToday() { // a service does not shrink it
 		return "today's disk size is enough"
 	}
 	return fmt.Sprintf("%s per broker", u.figure(a))
@@ -31,7 +31,7 @@ func (u solvedDisk) answer(a *search.Attempt) string {
 func (u solvedDisk) settings(a *search.Attempt) conf.Edits {
 	p := u.problem
 	value := strings.NewReplacer(" ", "", ",", "").Replace(u.figure(a)) // "1,200 GiB" becomes 1200GiB
-	if p.Scenario.Volumes() > 1 || p.Scenario.AddsDiskLikeOthers() {
+	if p.Scenario().Volumes() > 1 || p.Scenario().AddsDiskLikeOthers() {
 		value, _ = p.DiskSetting(a.Disk)
 	}
 	return conf.Edits{conf.Disk.ToText(value)}
@@ -50,7 +50,7 @@ func (solvedDisk) withdraw(r *Result) { r.DiskBytes = nil }
 
 // explainMisfit is always about a service, because a disk fails to fit only if none as large is on sale.
 func (u solvedDisk) explainMisfit(r *Solution, a *search.Attempt, _ shortfall) {
-	service := &u.problem.Service
+	service := u.problem.Service()
 	if replica, allowed := unsharedReplica(a), u.problem.UsageLimit(service.Limits.MaxDisk); replica > allowed {
 		r.problem("partitions", "one replica needs %s, and the largest disk on %s allows %s; more brokers alone do not help, because a replica is "+
 			"stored on one disk; add partitions and brokers, or shorten %s",
@@ -79,12 +79,12 @@ func unsharedReplica(a *search.Attempt) units.Bytes {
 func (u solvedDisk) retentionOnDisk() string {
 	p := u.problem
 	isTiered := func(t cluster.Topic) bool {
-		return problem.RetentionKey(p.Topics.TopicInput(&t)) == "local.retention.ms"
+		return problem.RetentionKey(p.Topics().TopicInput(&t)) == "local.retention.ms"
 	}
 	switch {
-	case !slices.ContainsFunc(p.Topics.Topics, isTiered):
+	case !slices.ContainsFunc(p.Topics().Topics, isTiered):
 		return "the retention"
-	case len(p.Topics.Topics) == 1:
+	case len(p.Topics().Topics) == 1:
 		return "the local retention"
 	}
 	return "the retention (local.retention.ms on tiered topics)"

@@ -40,7 +40,7 @@ func (solvedRetention) answer(a *search.Attempt) string {
 func (u solvedRetention) settings(a *search.Attempt) conf.Edits {
 	p := u.problem
 	settings := p.SolvedSettings(a.Topics)
-	for k, i := range p.Varied {
+	for k, i := range p.Varied() {
 		// The setting is rounded like the headline. A local retention that the topic's retention.ms has capped keeps that exact value.
 		if problem.TimeOnDisk(a.Topics.TopicInput(&a.Topics.Topics[i])) == a.Retention {
 			settings[k].Value = search.ShownRetention(p, a.Retention).Text()
@@ -53,20 +53,20 @@ func (u solvedRetention) settings(a *search.Attempt) conf.Edits {
 func (u solvedRetention) state(de *describer, r *Solution, a *search.Attempt) {
 	p := u.problem
 	var tiered []string
-	for _, i := range p.Varied {
-		if t := &p.Topics.Topics[i]; problem.RetentionKey(p.Topics.TopicInput(t)) == "local.retention.ms" {
+	for _, i := range p.Varied() {
+		if t := &p.Topics().Topics[i]; problem.RetentionKey(p.Topics().TopicInput(t)) == "local.retention.ms" {
 			tiered = append(tiered, t.Name)
 		}
 	}
 	timeKey, sizeKey := "retention.ms", "retention.bytes"
 	r.headline.value = brief.Solved{Sought: brief.Retention, Time: a.Retention}
-	if len(tiered) == len(p.Varied) {
+	if len(tiered) == len(p.Varied()) {
 		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
 		r.headline.value.Sought = brief.LocalRetention
 	}
 	// The search may have raised a default retention.ms to the local one, and the user must do the same.
-	for _, i := range p.Varied {
-		if before := p.Topics.TopicInput(&p.Topics.Topics[i]); problem.RetentionKey(before) == "local.retention.ms" &&
+	for _, i := range p.Varied() {
+		if before := p.Topics().TopicInput(&p.Topics().Topics[i]); problem.RetentionKey(before) == "local.retention.ms" &&
 			a.Topics.TopicInput(&a.Topics.Topics[i]).Value(conf.RetentionMs) != before.Value(conf.RetentionMs) {
 			r.Notes = append(r.Notes, fmt.Sprintf("Also raise retention.ms from its default to %d, because Kafka rejects a longer local retention.", a.Retention))
 			break
@@ -78,24 +78,24 @@ func (u solvedRetention) state(de *describer, r *Solution, a *search.Attempt) {
 		if kept := keptBySize(a); kept.Time != units.Never {
 			r.headline.only = append(r.headline.only, brief.KeptBySize(kept))
 		}
-		if p.Input.IsChange {
+		if p.Input().IsChange {
 			r.headline.value.Topics = u.words.variedNames()
 		}
 		r.Notes = append(r.Notes, "The size limit (retention.bytes) keeps the topics within the disk.")
 		return
 	case search.LongestRetention:
 		r.Notes = append(r.Notes, "Longer retention times were not tried.")
-	case p.Service.Limits.MaxRetention:
+	case p.Service().Limits.MaxRetention:
 		r.Notes = append(r.Notes, "The service accepts no longer retention time.")
 	case p.RemoteRetention(): // all topics are tiered, and a local retention cannot exceed retention.ms
 		r.Notes = append(r.Notes, "The whole of retention.ms fits on the brokers.")
 	}
-	if len(p.Topics.Topics) > 1 { // the headline says which topics the time is for
+	if len(p.Topics().Topics) > 1 { // the headline says which topics the time is for
 		r.headline.value.Topics = cmp.Or(u.words.variedNames(), "every topic")
 		r.headline.value.Chosen = textfmt.Clip(p.ChosenName(), longestTopicName)
 	}
 	set := fmt.Sprintf("Set %s=%d.", timeKey, a.Retention)
-	if tiered != nil && len(tiered) < len(p.Varied) {
+	if tiered != nil && len(tiered) < len(p.Varied()) {
 		r.say(fmt.Sprintf("For %s, this time is local.retention.ms. A shorter retention.ms would delete records in remote storage.", cluster.TopicList(tiered)))
 		set = fmt.Sprintf("Set local.retention.ms=%d on the tiered topics, and retention.ms=%d on those without tiered storage.", a.Retention, a.Retention)
 		sizeKey = "retention.bytes or local.retention.bytes"
@@ -106,7 +106,7 @@ func (u solvedRetention) state(de *describer, r *Solution, a *search.Attempt) {
 	var guard string
 	switch {
 	case a.NeededLimits != nil: // the answer names them
-	case cluster.HasDivisible(p.Topics): // a size limit needs the number of partitions
+	case cluster.HasDivisible(p.Topics()): // a size limit needs the number of partitions
 	case r.RetentionBytes == nil: // it would not keep the disks from filling up; see [describer.guardsProtect]
 		guard = fmt.Sprintf("%s cannot protect the disk without deleting data earlier: "+
 			"every partition may grow to the limit that the hottest needs, plus a segment.", sizeKey)
@@ -120,7 +120,7 @@ func (u solvedRetention) state(de *describer, r *Solution, a *search.Attempt) {
 
 // cappedTopics returns the tiered topics whose own retention.ms is shorter than the solved local retention.
 func (u solvedRetention) cappedTopics(a *search.Attempt) (names []string) {
-	for _, i := range u.problem.Varied {
+	for _, i := range u.problem.Varied() {
 		t := &a.Topics.Topics[i]
 		if problem.TimeOnDisk(a.Topics.TopicInput(t)) != a.Retention {
 			names = append(names, t.Name)
@@ -148,9 +148,9 @@ func (u solvedRetention) explainMisfit(r *Solution, a *search.Attempt, short sho
 	switch {
 	case a.Retention <= p.KeepingLoads():
 		cause = "a shorter retention would delete the load while it is written"
-	case a.Retention > search.ShortestRetention && p.Service.Offer != nil: // the search stopped at the service's minimum
-		cause = fmt.Sprintf("%s accepts no shorter retention", p.Service.Offer.Name)
-	case len(p.Varied) < len(a.Topics.Topics): // some topics keep their own retention
+	case a.Retention > search.ShortestRetention && p.Service().Offer != nil: // the search stopped at the service's minimum
+		cause = fmt.Sprintf("%s accepts no shorter retention", p.Service().Offer.Name)
+	case len(p.Varied()) < len(a.Topics.Topics): // some topics keep their own retention
 		cause = "this includes active segments and the topics whose retention is not solved for"
 	default:
 		cause = r.sheet.largestAddition()

@@ -48,7 +48,7 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 		u.stateLimitsForTime(r, a)
 		return
 	}
-	r.headline.sizeLimit = &brief.SolvedLimit{IsLocal: limitsOnlyTiered(a), AtTraffic: de.atTraffic != nil, Topics: u.words.variedNames(), Count: len(p.Varied)}
+	r.headline.sizeLimit = &brief.SolvedLimit{IsLocal: limitsOnlyTiered(a), AtTraffic: de.atTraffic != nil, Topics: u.words.variedNames(), Count: len(p.Varied())}
 	if a.KeepsLimits { // no single value stands for them
 		r.RetentionBytes, r.headline.sizeLimit.KeepsTodays = nil, true
 	}
@@ -58,7 +58,7 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 	r.headline.sizeLimit.Setting, r.headline.sizeLimit.HasBothKeys = u.words.limitSetting(a).String(), limitsBothKinds(a)
 	var window units.Millis // the longest time in which writes come on top of the limit
 	var tiered []string
-	for _, i := range p.Varied {
+	for _, i := range p.Varied() {
 		t := &a.Topics.Topics[i]
 		log := cluster.LogOf(a.Topics, t)
 		window = max(window, limit.Window(log, cluster.CheckInterval(a.Topics, t)))
@@ -72,7 +72,7 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 	if tiered != nil {
 		r.say("Kafka deletes only uploaded segments, so the limit holds only while uploads keep up.")
 	}
-	if tiered != nil && len(tiered) < len(p.Varied) { // the headline does not say which topics are tiered
+	if tiered != nil && len(tiered) < len(p.Varied()) { // the headline does not say which topics are tiered
 		r.say(fmt.Sprintf("For %s, set local.retention.bytes instead: retention.bytes also deletes remote segments.", cluster.TopicList(tiered)))
 	}
 	switch kept := keptBySize(a); {
@@ -80,7 +80,7 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 		losses := de.losses.cutBy(a).Losses()
 		kept.IsInLoss = len(losses) <= fit.NamedLosses && slices.ContainsFunc(losses, func(t fit.TopicCut) bool { return t.Wanted > 0 && t.Kept == kept.Time })
 		r.headline.only = append(r.headline.only, kept)
-	case p.UnknownRates.Any(): // the limit may be reached
+	case p.UnknownRates().Any(): // the limit may be reached
 	case limitsCompacted(a):
 		r.say("If a partition exceeds the limit, Kafka also deletes the last values of keys. With this throughput and these keys, none is expected to.")
 	case de.losses.cutBy(a).Limit().HasThreshold: // the headline has it
@@ -90,11 +90,11 @@ func (u solvedSizeLimit) state(de *describer, r *Solution, a *search.Attempt) {
 	default:
 		r.say(u.thresholdOf(a.SizeLimit, "At this throughput, the retention time deletes them first."))
 	}
-	if p.UnknownRates.Any() && !p.LimitsReservation() {
+	if p.UnknownRates().Any() && !p.LimitsReservation() {
 		// Without a throughput, state the one at which the writes between two retention checks use up the headroom. With reserved
 		// storage, a.Disk is only calculated and is not the user's, so its headroom means nothing.
 		rate, _ := limit.Overrun((a.Disk-a.Limit())/units.Bytes(r.LogDirs), window)
-		r.fold(fmt.Sprintf("A disk still fills up if it receives %s.", p.Units.Rate(units.ByteRate(p.Units.Down(units.Bytes(rate))))))
+		r.fold(fmt.Sprintf("A disk still fills up if it receives %s.", p.Units().Rate(units.ByteRate(p.Units().Down(units.Bytes(rate))))))
 	}
 }
 
@@ -103,12 +103,12 @@ func (u solvedSizeLimit) stateLimitsForTime(r *Solution, a *search.Attempt) {
 	p := u.problem
 	const mostNamed = 3
 	var others []string
-	for _, i := range p.Varied {
+	for _, i := range p.Varied() {
 		t := &a.Topics.Topics[i]
 		retention, size := cluster.LogOf(a.Topics, t).LocalRetention()
-		setting := conf.Edit{Key: problem.SizeKey(a.Topics.TopicInput(t)), Value: p.Units.SettingUp(size)}
+		setting := conf.Edit{Key: problem.SizeKey(a.Topics.TopicInput(t)), Value: p.Units().SettingUp(size)}
 		// The headline gets the first topic with the largest limit, or the last topic if none has it.
-		if r.headline.value.Value != "" || size < a.SizeLimit && i != p.Varied[len(p.Varied)-1] {
+		if r.headline.value.Value != "" || size < a.SizeLimit && i != p.Varied()[len(p.Varied())-1] {
 			others = append(others, setting.For(t.Name).String())
 			continue
 		}
@@ -128,7 +128,7 @@ func (u solvedSizeLimit) stateLimitsForTime(r *Solution, a *search.Attempt) {
 
 // thresholdOf returns the sentence about the threshold of a solved limit, and then its basis.
 func (u solvedSizeLimit) thresholdOf(limit units.Bytes, basis brief.Text) string {
-	return brief.Words{Units: u.problem.Units}.Sentences(brief.Threshold{Limit: limit}, basis)
+	return brief.Words{Units: u.problem.Units()}.Sentences(brief.Threshold{Limit: limit}, basis)
 }
 
 func (solvedSizeLimit) sought() brief.Sought { return brief.SizeLimit }
@@ -164,12 +164,12 @@ func (w words) limitSetting(a *search.Attempt) conf.Edit {
 	if a.SizeLimit == search.NoSizeLimit {
 		return key.ToText(search.NoSizeLimit.ShortText())
 	}
-	return key.ToText(w.problem.Units.SettingDown(a.SizeLimit))
+	return key.ToText(w.problem.Units().SettingDown(a.SizeLimit))
 }
 
 // limitsOnlyTiered reports whether all topics that get the limit are tiered.
 func limitsOnlyTiered(a *search.Attempt) bool {
-	return !slices.ContainsFunc(a.Problem.Varied, func(i int) bool {
+	return !slices.ContainsFunc(a.Problem.Varied(), func(i int) bool {
 		return problem.SizeKey(a.Topics.TopicInput(&a.Topics.Topics[i])) != "local.retention.bytes"
 	})
 }
@@ -179,17 +179,17 @@ func limitsBothKinds(a *search.Attempt) bool {
 	isTiered := func(i int) bool {
 		return problem.SizeKey(a.Topics.TopicInput(&a.Topics.Topics[i])) == "local.retention.bytes"
 	}
-	return slices.ContainsFunc(a.Problem.Varied, isTiered) && !limitsOnlyTiered(a)
+	return slices.ContainsFunc(a.Problem.Varied(), isTiered) && !limitsOnlyTiered(a)
 }
 
 // limitsCompacted reports whether a topic that gets the limit is also compacted.
 func limitsCompacted(a *search.Attempt) bool {
-	return slices.ContainsFunc(a.Problem.Varied, func(i int) bool { return cluster.LogOf(a.Topics, &a.Topics.Topics[i]).Compact })
+	return slices.ContainsFunc(a.Problem.Varied(), func(i int) bool { return cluster.LogOf(a.Topics, &a.Topics.Topics[i]).Compact })
 }
 
 // assumesEvenWrites reports whether a topic that gets the limit has several partitions, and no skew.
 func assumesEvenWrites(a *search.Attempt) bool {
-	return slices.ContainsFunc(a.Problem.Varied, func(i int) bool {
+	return slices.ContainsFunc(a.Problem.Varied(), func(i int) bool {
 		t := &a.Topics.Topics[i]
 		return t.Partitions > 1 && t.Skew.Kind == cluster.Even
 	})
@@ -200,11 +200,11 @@ func assumesEvenWrites(a *search.Attempt) bool {
 func keptBySize(a *search.Attempt) brief.Keeps {
 	shortest := brief.Keeps{Time: units.Never}
 	var solved map[int]infer.Limited
-	if a.Problem.Target == SizeLimit {
+	if a.Problem.Target() == SizeLimit {
 		solved = a.LimitedTopics()
 	}
 	for i, t := range a.Workload.Topics {
-		if _, isSolved := solved[i]; a.Problem.Target == SizeLimit && !isSolved {
+		if _, isSolved := solved[i]; a.Problem.Target() == SizeLimit && !isSolved {
 			continue
 		}
 		for _, k := range slices.Compact(slices.Clone(t.Profiles)) {
@@ -213,14 +213,14 @@ func keptBySize(a *search.Attempt) brief.Keeps {
 			if ms, size := log.LocalRetention(); log.Delete && size >= 0 && p.Rate > 0 {
 				kept := search.KeptBy(size, p)
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
-				sizeDecides := ms < 0 || (kept < ms && a.Problem.Target == SizeLimit)
+				sizeDecides := ms < 0 || (kept < ms && a.Problem.Target() == SizeLimit)
 				if sizeDecides && kept < shortest.Time {
 					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName), IsLocal: log.TieredCopy()}
 				}
 			}
 		}
 	}
-	if len(a.Problem.Topics.Topics) == 1 || len(solved) == 1 { // the only topic needs no name, and the headline has that of a chosen one
+	if len(a.Problem.Topics().Topics) == 1 || len(solved) == 1 { // the only topic needs no name, and the headline has that of a chosen one
 		shortest.Topic = ""
 	}
 	return shortest

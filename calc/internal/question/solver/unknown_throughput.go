@@ -38,14 +38,14 @@ func (u solvedThroughput) answer(a *search.Attempt) string {
 func (u solvedThroughput) trafficText(a *search.Attempt) string {
 	p := u.problem
 	several := len(a.Workload.Topics) > 1
-	rate := u.topicRate(a).Down(p.Units).Text(p.Units)
+	rate := u.topicRate(a).Down(p.Units()).Text(p.Units())
 	factor := factorText(a.Traffic)
 	switch {
 	case p.ScalesSome() && several:
 		return u.chosenRate(a)
-	case !p.UnknownRates.Others && several:
+	case !p.UnknownRates().Others && several:
 		return fmt.Sprintf("%s for each topic", rate)
-	case !p.UnknownRates.Others:
+	case !p.UnknownRates().Others:
 		return fmt.Sprintf("%s for the topic", rate)
 	case !several && cluster.IsDiskUsage(&a.Topics.Topics[0]): // the rate is only as good as the assumed age, but the factor holds for any
 		return fmt.Sprintf("%s times today's throughput", factor)
@@ -65,10 +65,10 @@ func (u solvedThroughput) chosenRate(a *search.Attempt) string {
 		if !p.IsScaled(t) {
 			continue
 		}
-		if len(p.Named) > mostRates || p.Named != nil && t.Produce.Zero() {
-			return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.Traffic), u.words.topicList(p.NamesAt(p.Named)))
+		if len(p.Named()) > mostRates || p.Named() != nil && t.Produce.Zero() {
+			return fmt.Sprintf("%s times the requested throughput of %s", factorText(a.Traffic), u.words.topicList(p.NamesAt(p.Named())))
 		}
-		rate := measured.Over(units.Bytes(t.Produce.Amount()), t.Produce.Per()).Down(p.Units).Text(p.Units)
+		rate := measured.Over(units.Bytes(t.Produce.Amount()), t.Produce.Per()).Down(p.Units()).Text(p.Units())
 		if t.Produce.Records() {
 			rate = t.Produce.String()
 		}
@@ -136,19 +136,19 @@ func (u solvedThroughput) settings(a *search.Attempt) (settings conf.Edits) {
 func (u solvedThroughput) rateSetting(a *search.Attempt, t *cluster.Topic) string {
 	p := u.problem
 	switch {
-	case cluster.IsDiskUsage(t) && p.UnknownRates.Others: // its rate rests on its retention, which may be assumed
+	case cluster.IsDiskUsage(t) && p.UnknownRates().Others: // its rate rests on its retention, which may be assumed
 		return factorText(a.Traffic) + "x"
 	case t.Produce.Records(): // a rate in records keeps its unit
 		return t.Produce.Text()
 	}
 	rate := measured.Over(units.Bytes(t.Produce.Amount()), t.Produce.Per())
-	return rate.Down(p.Units).Setting(p.Units) // rounded down, so that it still fits
+	return rate.Down(p.Units()).Setting(p.Units()) // rounded down, so that it still fits
 }
 
 // factorSetting returns the solved throughput of a topic as a multiple of today's, if only a size shows that. The rate rests on an
 // assumed age, but the factor holds for any.
 func (u solvedThroughput) factorSetting(t *cluster.Topic, name string) (setting conf.Edit, ok bool) {
-	delta := cluster.DeltaOf(u.problem.Topics)
+	delta := cluster.DeltaOf(u.problem.Topics())
 	if delta == nil || !cluster.IsDiskUsage(t) && !cluster.RetentionAssumed(t) || cluster.SizeOf(t).Specified {
 		return setting, false
 	}
@@ -168,16 +168,16 @@ func (u solvedThroughput) state(de *describer, r *Solution, a *search.Attempt) {
 	p := u.problem
 	r.headline.value = brief.Solved{Sought: brief.Throughput, Value: u.trafficText(a), AtLeast: a.CutShort}
 	if a.ByThrottling {
-		r.headline.only = append(r.headline.only, brief.Text(fmt.Sprintf("before %s throttles the writes", p.Service.Offer.Name)))
+		r.headline.only = append(r.headline.only, brief.Text(fmt.Sprintf("before %s throttles the writes", p.Service().Offer.Name)))
 	}
 	if a.CutShort {
 		r.Notes = append(r.Notes, "Higher throughputs exceed the limits of the simulation.")
 	}
 	if rate := u.topicRate(a); rate > 0 {
 		r.TopicProduce = &rate
-		r.headline.only = append(r.headline.only, u.inOtherTerms(a, rate.Down(p.Units))...)
+		r.headline.only = append(r.headline.only, u.inOtherTerms(a, rate.Down(p.Units()))...)
 	}
-	if p.UnknownRates.Others && p.Named == nil { // programs apply it to all topics
+	if p.UnknownRates().Others && p.Named() == nil { // programs apply it to all topics
 		r.Factor = new(json.Number(factorText(a.Traffic)))
 	}
 }
@@ -194,7 +194,7 @@ func (u solvedThroughput) inOtherTerms(a *search.Attempt, rate measured.PerDay) 
 		return []brief.Part{brief.InRecords(intmath.MulDiv(int64(rate), 1000, max(topic.Batch().MilliBytesPerRecord, 1)))}
 	case record.Compressed < record.Plain:
 		plain := measured.PerDay(intmath.MulDiv(int64(rate), record.Plain, max(record.Compressed, 1)))
-		return []brief.Part{brief.BeforeCompression(plain.Down(u.problem.Units).Text(u.problem.Units))}
+		return []brief.Part{brief.BeforeCompression(plain.Down(u.problem.Units()).Text(u.problem.Units()))}
 	}
 	return nil
 }

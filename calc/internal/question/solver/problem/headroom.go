@@ -17,13 +17,13 @@ func (p *Problem) UsageLimit(disk units.Bytes) units.Bytes {
 
 // ReservedByService returns the space of a broker's disk that the service keeps free, and the space that it uses itself.
 func (p *Problem) ReservedByService() (free, overhead units.Bytes) {
-	dirs := units.Bytes(p.Template.FewestDirs())
-	return p.Service.Limits.MinFree * dirs, p.Service.Limits.Overhead * dirs
+	dirs := units.Bytes(p.template.FewestDirs())
+	return p.service.Limits.MinFree * dirs, p.service.Limits.Overhead * dirs
 }
 
 // MaxUsage returns the lower of max.disk.usage and the service's first threshold.
 func (p *Problem) MaxUsage() usage.Limit {
-	return p.Usage.AtMost(cmp.Or(p.Service.Limits.UsagePercent, 100))
+	return p.usage.AtMost(cmp.Or(p.service.Limits.UsagePercent, 100))
 }
 
 // SmallestDisk returns the smallest disk per broker whose limit is at least peak, and that also holds internal, the bound of the internal
@@ -31,6 +31,6 @@ func (p *Problem) MaxUsage() usage.Limit {
 func (p *Problem) SmallestDisk(peak, internal units.Bytes) units.Bytes {
 	free, overhead := p.ReservedByService()
 	disk := max(p.MaxUsage().DiskAbove(peak+overhead), peak+free, peak+internal+1)
-	dirs := units.Bytes(p.Template.FewestDirs())
+	dirs := units.Bytes(p.template.FewestDirs())
 	return (disk + dirs - 1) / dirs * dirs
 }

@@ -14,16 +14,16 @@ type HeldValue struct {
 }
 
 // Spared returns the named topics that keep the value which the change requests.
-func (p *Problem) Spared() []string { return p.Question.spared }
+func (p *Problem) Spared() []string { return p.question.spared }
 
 // Held returns the values of the named topics that keep today's.
-func (p *Problem) Held() []HeldValue { return p.Question.held }
+func (p *Problem) Held() []HeldValue { return p.question.held }
 
 // HeldConfig returns the held value of a topic by its key, or nil.
-func (p *Problem) HeldConfig(topic string) map[string]int64 { return p.Question.heldConfig(topic) }
+func (p *Problem) HeldConfig(topic string) map[string]int64 { return p.question.heldConfig(topic) }
 
 // HeldSettings returns the held values as the user must enter them.
-func (p *Problem) HeldSettings() conf.Edits { return p.Question.heldSettings() }
+func (p *Problem) HeldSettings() conf.Edits { return p.question.heldSettings() }
 
 func (q Question) heldConfig(topic string) map[string]int64 {
 	for _, h := range q.held {

@@ -12,7 +12,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/progress"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -22,48 +21,80 @@ const maxBrokers = cluster.MaxDirs
 // Pose validates a question, chooses what to solve for, and fills in the defaults. An error joins one [*cluster.Problem] per mistake. The
 // problem is never nil, so that its warnings can be shown.
 func Pose(in *scenario.Scenario, q Question, meter *progress.Meter) (*Problem, error) {
-	in = in.Solving()
-	read, c, err := readCluster(in, q.For)
+	po, err := read(in.Solving(), q)
+	if err == nil && po.suitsServiceOfFiles() { // the question is asked as if the user had chosen that service
+		po, err = read(onService(po.given, po.cluster.Service.Offer.ID), q)
+	}
+	if err == nil {
+		err = po.pose(meter)
+	}
+	if errors.Is(err, errOnlyKeysKnown) { // the first try has changed the topics, so they are read again
+		q.assumesWrites = true
+		if po, err = read(po.given, q); err == nil {
+			err = po.pose(meter)
+		}
+	}
+	return po.problem, err
+}
+
+// poser completes a problem. It lives only within [Pose].
+type poser struct {
+	problem *Problem
+	given   *scenario.Scenario // without the topic that [readCluster] may add
+	cluster *scenario.Cluster
+}
+
+// read returns the poser of a problem that has only what the input says.
+func read(in *scenario.Scenario, q Question) (poser, error) {
+	s, c, err := readCluster(in, q.For)
 	p := &Problem{
-		Scenario: read, Question: q, Target: q.For, Topics: c.Description, BilledBy: c.Service.Offer, Prices: c.Prices,
-		Usage: c.Usage, Survive: c.OfDisks().Survive, Typed: c.Typed, TotalStorage: in.StorageText(), Unused: c.Unused, Warnings: c.Warnings,
+		scenario: s, question: q, topics: c.Description, usage: c.Usage, survive: c.OfDisks().Survive, adjustments: Adjustments{Warnings: c.Warnings},
 	}
-	if err := errors.Join(err, q.check()); err != nil {
-		return p, err
+	if err = errors.Join(err, q.check()); err == nil {
+		p.input = inputOf(s, c)
 	}
-	p.Input = inputOf(read)
-	// If the user has chosen no service and the files name a managed one, the question is asked again for that service. A plan has its own
-	// setting for the service, which its files must not override.
-	if p.Input.ServiceID == "" && !p.Input.NamesService && suitsServiceOfFiles(c, q) {
-		return Pose(onService(in, c.Service.Offer.ID), q, meter)
+	return poser{p, in, c}, err
+}
+
+// pose completes the problem. What comes after the choice of the target may depend on it, and nothing changes it again.
+func (po poser) pose(meter *progress.Meter) error {
+	p := po.problem
+	po.takeService()
+	po.takeBrokers()
+	po.takeTopics()
+	po.assumeServiceBrokers()
+
+	topics := p.topicStates(!p.hasWrites())
+	var targetErr error
+	if p.target, targetErr = po.chooseTarget(topics); p.OrdersReservation() && len(p.topics.Topics) == 0 {
+		return scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
 	}
-	p.takeService(c)
-	p.takeBrokers()
-	p.takeTopics(in)
-	if p.OrdersReservation() && len(p.Topics.Topics) == 0 {
-		return p, scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
+	if p.target != "" {
+		targetErr = po.applyTarget(topics)
 	}
-	targetErr := p.chooseTarget()
-	p.countVariedApart()
-	switch {
+	switch lacksLoad := p.checkThroughput(); {
 	case targetErr == nil && p.OrdersReservation():
-		p.omitUnreserved() // a reservation needs no throughput
-	case targetErr == nil && p.checkThroughput() == nil:
-	case p.Target == Brokers && p.checkService() != nil:
+		po.omitUnreserved() // a reservation needs no throughput
+	case targetErr == nil && lacksLoad == nil:
+	case p.BrokersAreOpen() && p.checkService() != nil:
 		// If the service sells no disks per broker, no further input makes the brokers solvable, so none is asked for. For the other
 		// targets, the service is checked at the end, once the input is complete.
-		return p, p.checkService()
-	case p.checkThroughput() != nil && p.mayAssumeWrites():
-		q.assumesWrites = true
-		return Pose(in, q, meter)
+		return p.checkService()
+	case lacksLoad != nil && p.mayAssumeWrites():
+		return errOnlyKeysKnown
 	default: // both are reported together, so that the user can fix them at once
-		return p, errors.Join(p.checkThroughput(), targetErr)
+		return errors.Join(lacksLoad, targetErr)
 	}
-	p.autoscale(c)
-	p.applyDefaults(c.Survive != "")
-	p.simplifyTopics()
-	p.weighKeys(meter)
-	return p, errors.Join(p.checkCluster(), p.checkService())
+
+	po.autoscale()
+	po.applyDefaults()
+	po.simplifyTopics()
+	po.weighKeys(meter)
+	if err := errors.Join(p.checkCluster(), p.checkService()); err != nil {
+		return err
+	}
+	po.divideInstanceDisk()
+	return nil
 }
 
 // check returns the mistakes of a question that do not depend on its input.
@@ -80,125 +111,128 @@ func (q Question) check() error {
 	return errors.Join(errs...)
 }
 
-func (p *Problem) assume(key, value, why string) {
-	p.Assumed = append(p.Assumed, core.Assumption{Key: key, Value: value, Why: why})
+func (po poser) assume(key, value, why string) {
+	p := po.problem
+	p.adjustments.Assumed = append(p.adjustments.Assumed, core.Assumption{Key: key, Value: value, Why: why})
 }
 
-func (p *Problem) warn(format string, args ...any) {
-	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
+func (po poser) warn(format string, args ...any) {
+	p := po.problem
+	p.adjustments.Warnings = append(p.adjustments.Warnings, fmt.Sprintf(format, args...))
 }
 
 // takeBrokers takes the brokers, their racks and their disks from the input.
-func (p *Problem) takeBrokers() {
-	d := p.Topics
-	p.Template = cluster.BrokersOf(d)
-	if p.Target == SizeLimit { // every replica can reach it, whatever it holds today
-		p.Template.Used = nil
+func (po poser) takeBrokers() {
+	p := po.problem
+	d := p.topics
+	p.template = cluster.BrokersOf(d)
+	if p.question.For == SizeLimit { // every replica can reach it, whatever it holds today
+		p.template.Used = nil
 	}
-	p.Template.Seeds = p.Question.Seeds
-	p.ChoosesPlacement = cluster.ChoosesPlacement(d)
+	p.template.Seeds = p.question.Seeds
 	if len(d.Brokers) == 0 { // the template needs at least one broker to copy
-		p.Template.Brokers = usage.DefaultSite().Brokers
+		p.template.Brokers = usage.DefaultSite().Brokers
 	} else if !d.BrokersAssumed() { // an assumed count is left open
-		p.Brokers = len(d.Brokers)
+		p.brokers = len(d.Brokers)
 	}
 	if cluster.HasRacks(d) {
-		p.Racks = d.Racks()
+		p.racks = d.Racks()
 	}
-	p.Disk = p.Template.Disk()
-	p.Units = cluster.UnitChoice(d).For(p.Disk, format.Decimal)
-	if p.Typed.Has("disk") && !cluster.HasTypedSizes(d) { // sizes in log.dirs win over disk
+	p.disk = p.template.Disk()
+	p.units = cluster.UnitChoice(d).For(p.disk, format.Decimal)
+	if p.input.Typed.Has("disk") && !cluster.HasTypedSizes(d) { // sizes in log.dirs win over disk
 		// The typed size was divided among the log directories, which drops a remainder, so it is restored.
 		// p.Disk is 0 if the disk is solved for, and the typed size must then not come back.
-		if size, ok := core.ParseAmount(conf.Disk, p.Typed.Get("disk")); ok && 0 < p.Disk && p.Disk < size {
-			p.Disk = size
+		if size, ok := core.ParseAmount(conf.Disk, p.input.Typed.Get("disk")); ok && 0 < p.disk && p.disk < size {
+			p.disk = size
 		}
-	} else if p.Disk == 0 && p.Service.Limits.DiskStep > 0 {
-		p.Units = format.UnitsOf(p.Service.Limits.DiskStep, format.Decimal) // as the service sells it
+	} else if p.disk == 0 && p.service.Limits.DiskStep > 0 {
+		p.units = format.UnitsOf(p.service.Limits.DiskStep, format.Decimal) // as the service sells it
 	}
-	if p.Disk == 0 && p.Service.Limits.DiskStep%units.GiB != 0 { // no size in GiB is on sale, whatever was typed
-		p.Units = format.Decimal
+	if p.disk == 0 && p.service.Limits.DiskStep%units.GiB != 0 { // no size in GiB is on sale, whatever was typed
+		p.units = format.Decimal
 	}
 	// The solver chooses the broker count, the partition counts and any missing racks itself, and lists its own assumptions. Those of the
 	// input would repeat or contradict them.
 	for _, a := range cluster.Assumed(d) {
 		choosesItself := a.Key == "brokers" || cluster.IsCountAssumption(a)
-		if !choosesItself && (a.Key != "racks" || p.Racks > 0) {
-			p.Assumed = append(p.Assumed, a)
+		if !choosesItself && (a.Key != "racks" || p.racks > 0) {
+			p.adjustments.Assumed = append(p.adjustments.Assumed, a)
 		}
 	}
 }
 
 // takeTopics finds the topics that may exist, and those without a throughput.
-func (p *Problem) takeTopics(in *scenario.Scenario) {
-	for i := range p.Topics.Topics {
-		t := &p.Topics.Topics[i]
+func (po poser) takeTopics() {
+	p := po.problem
+	for i := range p.topics.Topics {
+		t := &p.topics.Topics[i]
 		// A topic may exist if the input shows its replicas or records, or the config overrides that it has today.
-		p.Running = append(p.Running, cluster.IsRunning(t) || len(in.Today(t.Name).Overrides) > 0)
+		p.running = append(p.running, cluster.IsRunning(t) || len(po.given.Today(t.Name).Overrides) > 0)
 	}
-	p.UnknownRates = cluster.UnknownRatesOf(p.Topics)
-	if p.Question.assumesWrites {
-		p.assumeWrites()
-	}
-	if p.Target == "" && p.Disk == 0 && p.Service.Limits.Scope == provider.ReservedStorage {
-		p.Target = Disk // such a service sells only storage, so that is the open value unless the input has a disk
+	p.unknownRates = cluster.UnknownRatesOf(p.topics)
+	if p.question.assumesWrites {
+		po.assumeWrites()
 	}
 }
 
 // autoscale gives the disks the maximum size of autoscaling, unless their size is the question.
-func (p *Problem) autoscale(c *scenario.Cluster) {
-	if p.Target == Disk {
+func (po poser) autoscale() {
+	p := po.problem
+	if p.DiskIsOpen() {
 		return
 	}
-	c.Autoscale(false)
-	if a := cluster.AutoscalingOf(c.Description); a != nil {
-		p.Template, p.Disk = p.Template.WithAutoscaling(*a), a.Most
+	po.cluster.Autoscale(false)
+	if a := cluster.AutoscalingOf(po.cluster.Description); a != nil {
+		p.template, p.disk = p.template.WithAutoscaling(*a), a.Most
 	}
 }
 
 // applyDefaults fills in and lists the constraints that were not specified.
-func (p *Problem) applyDefaults(hasSurvive bool) {
-	if p.Usage.Share == 0 {
-		p.Usage.Share, p.ReservesInternal = usage.DefaultMaxUsage, true
-		p.assume("max.disk.usage", fmt.Sprintf("%d%%", p.MaxUsage().Share/100), "The rest of the disk is headroom, and holds the internal topics.")
+func (po poser) applyDefaults() {
+	p := po.problem
+	if p.usage.Share == 0 {
+		p.usage.Share, p.reservesInternal = usage.DefaultMaxUsage, true
+		po.assume("max.disk.usage", fmt.Sprintf("%d%%", p.MaxUsage().Share/100), "The rest of the disk is headroom, and holds the internal topics.")
 	}
-	if !hasSurvive {
-		p.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
+	if po.cluster.Survive == "" {
+		po.assume("survive", "none", "The answer has no room for the replicas of a lost broker. Set survive=broker or survive=rack to include it.")
 	}
-	if p.Racks == 0 && p.Service.Limits.Zones > 0 { // the service spreads its brokers over availability zones
-		brokers := p.Brokers
-		if p.Target == Brokers {
+	if p.racks == 0 && p.service.Limits.Zones > 0 { // the service spreads its brokers over availability zones
+		brokers := p.brokers
+		if p.BrokersAreOpen() {
 			brokers = 0 // the count is not known yet
 		}
 		var assumed core.Assumption
-		p.Racks, assumed = p.Service.Zones(brokers)
-		p.Assumed = append(p.Assumed, assumed)
+		p.racks, assumed = p.service.Zones(brokers)
+		p.adjustments.Assumed = append(p.adjustments.Assumed, assumed)
 	}
-	if p.Racks == 0 {
-		p.Racks, p.RacksAssumed = 1, true
-		p.assume("racks", "1", "No rack count was specified. With racks, fewer brokers share the replicas of a lost one.")
+	if p.racks == 0 {
+		p.racks, p.adjustments.RacksAssumed = 1, true
+		po.assume("racks", "1", "No rack count was specified. With racks, fewer brokers share the replicas of a lost one.")
 	}
 }
 
 // simplifyTopics removes the steps that sizing cannot follow, and the replica assignment unless the question is about the
 // brokers that have it.
-func (p *Problem) simplifyTopics() {
-	d := p.Topics
-	p.SkipsSteps = cluster.MovesReplicas(d)
+func (po poser) simplifyTopics() {
+	p := po.problem
+	d := p.topics
+	p.adjustments.SkipsSteps = cluster.MovesReplicas(d)
 	for _, warning := range cluster.OnlyForCluster(d) {
-		p.warn("%s", warning)
+		po.warn("%s", warning)
 	}
 	steps, skipsChanges := p.changesBesideSolved(cluster.TopicSteps(d))
-	if p.dropSolvedSteps() || skipsChanges {
-		p.warn("steps that change the retention are not used, because it is solved for")
+	if po.dropSolvedSteps() || skipsChanges {
+		po.warn("steps that change the retention are not used, because it is solved for")
 	}
 
 	// Today's assignment stays only if the question is about today's brokers. If the user types brokers=6 and only 3 of them have
 	// replicas, the user wants the replicas spread over all 6. There are two exceptions: a change keeps its placed replicas when brokers
 	// are added, and balancing starts from today's assignment.
 	existing := cluster.Existing(d)
-	if p.Input.IsChange {
-		p.Existing = existing
+	if p.input.IsChange {
+		p.existing = existing
 	}
 	used := map[int32]bool{} // the brokers that have replicas today
 	for _, t := range existing {
@@ -206,9 +240,9 @@ func (p *Problem) simplifyTopics() {
 			used[id] = true
 		}
 	}
-	startsFromToday := p.Scenario.KeepsReplicas() || p.Input.IsChange || p.Template.Balanced
-	asksToSpread := p.Typed.Has("brokers") && len(used) != p.Brokers && !startsFromToday
-	sameBrokers := p.Target != Brokers && len(d.Brokers) == p.Brokers
+	startsFromToday := p.scenario.KeepsReplicas() || p.input.IsChange || p.template.Balanced
+	asksToSpread := p.input.Typed.Has("brokers") && len(used) != p.brokers && !startsFromToday
+	sameBrokers := !p.BrokersAreOpen() && len(d.Brokers) == p.brokers
 	keep := sameBrokers && !asksToSpread
 	dropped := false
 	for i := range d.Topics {
@@ -217,42 +251,42 @@ func (p *Problem) simplifyTopics() {
 			dropped = cluster.Unassign(t) || dropped
 		}
 	}
-	if dropped && !(p.Input.IsChange && p.Template.Balanced) { // the headline of a change names the reassignment
-		p.warn("the current replica assignment is not used; the replicas are placed as for new topics")
+	if dropped && !(p.input.IsChange && p.template.Balanced) { // the headline of a change names the reassignment
+		po.warn("the current replica assignment is not used; the replicas are placed as for new topics")
 	}
 
 	d.Brokers = nil
 	d.Changes = steps
 	// Topics with a measured size exist already, and Kafka does not move their replicas to a solved number of brokers by itself.
-	p.Reassigns = dropped || (p.Target == Brokers && cluster.Sizes(d) != nil)
-	if p.Target == SizeLimit || (p.Target == Throughput && !p.UnknownRates.Others) {
+	p.adjustments.Reassigns = dropped || (p.BrokersAreOpen() && cluster.Sizes(d) != nil)
+	if p.target == SizeLimit || (p.target == Throughput && !p.unknownRates.Others) {
 		// An assumed partition count spreads a topic over all disks only if the topic has a load. Here the load is the answer (no topic
 		// has a throughput unless Others is set), so the topics are spread without one.
 		cluster.AwaitLoad(d)
 	}
-	brokers := p.Brokers
-	if p.Target == Brokers {
+	brokers := p.brokers
+	if p.BrokersAreOpen() {
 		brokers = p.FewestBrokers() // the search starts there
 	}
-	p.Topics = cluster.OnBrokers(d, p.Template.Resized(min(brokers, maxBrokers)))
+	p.topics = cluster.OnBrokers(d, p.template.Resized(min(brokers, maxBrokers)))
 }
 
 // checkCluster checks that there are enough brokers and racks.
 func (p *Problem) checkCluster() error {
 	var errs []error
-	brokers := conf.Brokers.To(int64(p.Brokers))
+	brokers := conf.Brokers.To(int64(p.brokers))
 	switch rf := p.Replication(); {
 	case rf > maxBrokers:
 		errs = append(errs, scenario.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))
-	case p.Target == Brokers: // the search starts with enough brokers
-	case p.Brokers < rf:
+	case p.BrokersAreOpen(): // the search starts with enough brokers
+	case p.brokers < rf:
 		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than replication.factor=%d", rf), fmt.Sprintf("use at least %d brokers, or lower the replication factor", rf)))
-	case p.Brokers < p.Racks:
-		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than racks=%d", p.Racks), "use more brokers or fewer racks"))
-	case p.Brokers < p.FewestBrokers():
+	case p.brokers < p.racks:
+		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than racks=%d", p.racks), "use more brokers or fewer racks"))
+	case p.brokers < p.FewestBrokers():
 		errs = append(errs, scenario.Invalid(brokers, "leaves no broker after a failure", "use at least 2 brokers, or survive=none"))
 	}
-	if p.Survive == usage.RackLost && p.Racks < 2 {
+	if p.survive == usage.RackLost && p.racks < 2 {
 		errs = append(errs, scenario.InputError("racks", "survive=rack needs at least 2 racks; set racks, such as racks=3"))
 	}
 	return errors.Join(errs...)

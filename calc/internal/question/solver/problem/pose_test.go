@@ -44,7 +44,7 @@ func TestPoseChoosesTheOpenValue(t *testing.T) {
 	} {
 		p, err := pose(c.service, c.asked, c.settings)
 		require.NoError(t, err, c.settings)
-		assert.Equal(t, []any{c.target, c.brokers, c.disk, c.varied}, []any{p.Target, p.Brokers, p.Disk, p.Varied}, c.settings)
+		assert.Equal(t, []any{c.target, c.brokers, c.disk, c.varied}, []any{p.target, p.brokers, p.disk, p.varied}, c.settings)
 	}
 }
 
@@ -65,7 +65,7 @@ func TestPoseFillsInTheGoals(t *testing.T) {
 	} {
 		p, err := pose(c.service, Disk, orders+"brokers=6 retention.ms=1d "+c.settings)
 		require.NoError(t, err, c.settings)
-		assert.Equal(t, []any{c.racks, c.survive, c.limit, c.reserves}, []any{p.Racks, p.Survive, p.UsageLimit(1e12), p.ReservesInternal}, c.settings)
+		assert.Equal(t, []any{c.racks, c.survive, c.limit, c.reserves}, []any{p.racks, p.survive, p.UsageLimit(1e12), p.reservesInternal}, c.settings)
 		assert.InDelta(t, 1e12, float64(p.SmallestDisk(c.limit, 0)), 2, "the inverse, for %s", c.settings)
 	}
 }
@@ -103,12 +103,12 @@ func TestAVariantLeavesItsProblemAsItWas(t *testing.T) {
 	forBrokers, err := p.For(Brokers, progress.New(nil))
 	require.NoError(t, err)
 
-	assert.Equal(t, []any{Retention, 9}, []any{more.Target, more.Brokers})
-	assert.Equal(t, Brokers, forBrokers.Target)
-	assert.True(t, p.Under(true).Template.Balanced)
-	assert.Equal(t, 3, p.InRacks(3).Racks)
-	assert.False(t, p.WithoutReserve().ReservesInternal)
-	assert.Equal(t, units.Bytes(4e12), p.ForBrokersWith(4e12).Template.Disk())
+	assert.Equal(t, []any{Retention, 9}, []any{more.target, more.brokers})
+	assert.Equal(t, Brokers, forBrokers.target)
+	assert.True(t, p.Under(true).template.Balanced)
+	assert.Equal(t, 3, p.InRacks(3).racks)
+	assert.False(t, p.WithoutReserve().reservesInternal)
+	assert.Equal(t, units.Bytes(4e12), p.ForBrokersWith(4e12).template.Disk())
 
-	assert.Equal(t, []any{Retention, 6, 1, false, true, units.Bytes(2e12)}, []any{p.Target, p.Brokers, p.Racks, p.Template.Balanced, p.ReservesInternal, p.Template.Disk()})
+	assert.Equal(t, []any{Retention, 6, 1, false, true, units.Bytes(2e12)}, []any{p.target, p.brokers, p.racks, p.template.Balanced, p.reservesInternal, p.template.Disk()})
 }

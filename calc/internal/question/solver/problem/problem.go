@@ -3,16 +3,13 @@ package problem
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/money"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -37,94 +34,89 @@ func (t Target) IsTopicLimit() bool { return t == Retention || t == SizeLimit }
 // Question is a sizing question without its input.
 type Question struct {
 	For   Target
-	Topic string         // the only one whose retention, size limit or throughput is solved for; "": see [Problem.chooseVaried]
-	Named scenario.Named // the topics of a change; see [Problem.chooseNamed]
+	Topic string         // the only one whose retention, size limit or throughput is solved for; "": see [poser.chooseVaried]
+	Named scenario.Named // the topics of a change; see [poser.chooseNamed]
 	Seeds int
 	// IgnoreSolved accepts a setting for the value to solve for, which a form always sends.
 	IgnoreSolved bool
 
 	spared        []string    // see [Problem.Sparing]
 	held          []HeldValue // likewise
-	assumesWrites bool        // see [Problem.assumeWrites]
+	assumesWrites bool        // see [poser.assumeWrites]
 }
 
-// Problem is a valid question with all its defaults. Nobody may change it, or anything that it refers to, once it is posed.
+// Problem is a valid question with all its defaults. It never changes once it is posed: only a [poser] and the copies in variants.go
+// assign its fields, which the methods in fields.go explain and return.
 type Problem struct {
-	Scenario *scenario.Scenario // nil in [OfCluster]
-	Input    Input
-	Question Question
-	Target   Target // "" in [OfCluster]
+	scenario *scenario.Scenario
+	input    Input
+	question Question
+	target   Target
 
-	// The topics. Varied, Named and Running follow their indexes.
-	Topics                *cluster.Description // without brokers, and without the steps that change them
-	Varied                []int                // those whose retention time or size limit is solved for
-	Named                 []int                // those that a change narrows the question to, or nil
-	Running               []bool               // it may exist already
-	UnknownRates          cluster.UnknownRates
-	AtTodaysSize, Keyless []string               // see [Problem.weighKeys]
-	Existing              map[string]usage.Topic // today's replicas, in a comparison
+	topics       *cluster.Description
+	varied       []int
+	named        []int
+	running      []bool
+	unknownRates cluster.UnknownRates
+	existing     map[string]usage.Topic
 
-	// The hardware.
-	Template       usage.Cluster // the brokers of the input; at least one
-	Brokers, Racks int           // 0: not specified
-	Disk           units.Bytes   // per broker; 0: not specified
-	Service        scenario.Service
-	BilledBy       *provider.Service // also one whose limits do not apply; may be nil
-	Prices         money.Prices
+	template       usage.Cluster
+	brokers, racks int
+	disk           units.Bytes
+	service        scenario.Service
 
-	// The goals.
-	Usage   usage.Limit // without the threshold of a service; see [Problem.MaxUsage]
-	Survive usage.Failure
-	// ReservesInternal lets the headroom grow to hold the internal topics. A max.disk.usage that the user sets is the headroom as it is.
-	ReservesInternal bool
-	Units            format.Units // in which a solved size is rounded and printed
+	usage            usage.Limit
+	survive          usage.Failure
+	reservesInternal bool
+	units            format.Units
+	adjustments      Adjustments
+}
 
-	// How the input was read.
-	Typed            conf.Edits // the user's settings
-	TotalStorage     string     // see [scenario.Scenario.StorageText]
-	Unused           []string   // keys
-	Assumed          []core.Assumption
-	Warnings         []string
-	RacksAssumed     bool
-	ChoosesPlacement bool // the input has a value of placement
-	OnlyLoad         bool // neither brokers nor a disk was specified
-	DefaultRetention bool // the answer uses the default retention time, because no topic has a retention setting
-	Reassigns        bool // under any placement, the answer needs replicas to be moved
-	SkipsSteps       bool // the input has steps that only the cluster simulation follows
-	InventedHorizon  bool // see [Problem.omitUnreserved]
+// Adjustments are what [Pose] has added to the input, or left out of it. The answer must mention them.
+type Adjustments struct {
+	Assumed               []core.Assumption
+	Warnings              []string
+	RacksAssumed          bool
+	OnlyLoad              bool     // neither brokers nor a disk was specified
+	DefaultRetention      bool     // the answer uses the default retention time, because no topic has a retention setting
+	Reassigns             bool     // under any placement, the answer needs replicas to be moved
+	SkipsSteps            bool     // the input has steps that only the cluster simulation follows
+	InventedHorizon       bool     // see [poser.omitUnreserved]
+	AtTodaysSize, Keyless []string // see [poser.weighKeys]
 }
 
 // OfCluster returns a simulated cluster as a problem without an unknown, so that its disks can be explained like a solution.
 func OfCluster(c *scenario.Cluster, result *cluster.Result, judged *fit.Cluster) *Problem {
 	placed := cluster.EvaluationOf(result).Placement
 	return &Problem{
-		Topics: c.Description, Template: placed.Cluster, Racks: len(placed.Racks()), BilledBy: c.Service.Offer, Prices: c.Prices,
-		Usage: c.UsageLimit(), Units: cluster.UnitsOf(result), Typed: c.Typed, TotalStorage: judged.Disks.Scenario.StorageText(),
+		topics: c.Description, template: placed.Cluster, racks: len(placed.Racks()), usage: c.UsageLimit(), units: cluster.UnitsOf(result),
+		input: Input{Typed: c.Typed, TotalStorage: judged.Disks.Scenario.StorageText(), BilledBy: c.Service.Offer, Prices: c.Prices},
 	}
 }
 
-// SolvesThroughputUnasked reports whether the throughput is solved for only because the input leaves nothing else open.
-func (p *Problem) SolvesThroughputUnasked() bool {
-	return p.Target == Throughput && p.Question.For == ""
-}
+// DiskIsOpen reports whether the disk is solved for. The placement of an attempt then has no sizes, and a size is one to buy, which is rounded up.
+func (p *Problem) DiskIsOpen() bool { return p.target == Disk }
+
+// BrokersAreOpen reports whether the brokers are solved for. Each attempt then has its own number, so no figure of one holds for another.
+func (p *Problem) BrokersAreOpen() bool { return p.target == Brokers }
 
 // AssumesWrites reports whether compacted topics have a throughput that nobody has specified.
-func (p *Problem) AssumesWrites() bool { return p.Question.assumesWrites }
+func (p *Problem) AssumesWrites() bool { return p.question.assumesWrites }
 
 // Written reports whether anything is produced to a topic.
 func (p *Problem) Written(t *cluster.Topic) bool {
 	if !t.Produce.Zero() {
 		return true
 	}
-	in := p.Topics.TopicInput(t)
+	in := p.topics.TopicInput(t)
 	return in.IsSet("produce.series") || in.IsSet("burst.rate") || in.IsSet("topic.peak") || cluster.LoadedOnceIn(in) > 0
 }
 
 // IsPaused reports whether a replica of any topic is moving between log directories. Kafka pauses retention for that replica, so a lower
 // retention would delete the records of the other partitions, and free nothing of this one.
 func (p *Problem) IsPaused() bool {
-	paused := p.Input.Paused
-	return slices.ContainsFunc(p.Topics.Topics, func(t cluster.Topic) bool { return slices.Contains(paused, t.Name) })
+	paused := p.input.Paused
+	return slices.ContainsFunc(p.topics.Topics, func(t cluster.Topic) bool { return slices.Contains(paused, t.Name) })
 }
 
 // ReplicasOf returns the number of replicas, saturating above the limit of package cluster.
@@ -138,7 +130,7 @@ func ReplicasOf(d *cluster.Description) (n int) {
 
 // Replication returns the highest replication factor.
 func (p *Problem) Replication() (n int) {
-	for _, t := range p.Topics.Topics {
+	for _, t := range p.topics.Topics {
 		n = max(n, t.Replication)
 	}
 	return n
@@ -146,8 +138,8 @@ func (p *Problem) Replication() (n int) {
 
 // FewestBrokers returns the smallest cluster that the replication factors and constraints allow.
 func (p *Problem) FewestBrokers() int {
-	n := max(p.Racks, p.Replication(), p.Input.LeastBrokers, p.Scenario.KeptBrokers())
-	if p.Survive != usage.NoFailure {
+	n := max(p.racks, p.Replication(), p.input.LeastBrokers, p.scenario.KeptBrokers())
+	if p.survive != usage.NoFailure {
 		n = max(n, 2) // one broker must remain to take the lost replicas
 	}
 	return n
@@ -155,12 +147,12 @@ func (p *Problem) FewestBrokers() int {
 
 // BrokersOf returns a cluster with a number of the input's brokers.
 func (p *Problem) BrokersOf(brokers int) usage.Cluster {
-	c := p.Template.Resized(brokers)
+	c := p.template.Resized(brokers)
 	// The racks of the input stay only if it has the wanted number, both before and after the number of brokers changes.
-	if len(c.Racks()) != p.Racks || len(p.Template.Racks()) != p.Racks {
-		usage.AssignRacks(c.Brokers, p.Racks)
+	if len(c.Racks()) != p.racks || len(p.template.Racks()) != p.racks {
+		usage.AssignRacks(c.Brokers, p.racks)
 	}
-	if p.Target == Disk {
+	if p.DiskIsOpen() {
 		c = c.WithDisk(0) // today's disk sizes must not affect the size that is solved for
 	}
 	return c
@@ -168,24 +160,24 @@ func (p *Problem) BrokersOf(brokers int) usage.Cluster {
 
 // Trend returns disk.growth for some topics on some disks.
 func (p *Problem) Trend(topics *cluster.Description, disks *usage.Placement) (none usage.Trend) {
-	if p.Scenario == nil || p.Scenario.CountedGrowth(&p.Service, p.Topics) == 0 {
+	if p.scenario == nil || p.scenario.CountedGrowth(&p.service, p.topics) == 0 {
 		return none
 	}
-	observed := p.Scenario.ObservedGrowth(&p.Service, p.Topics, p.Template.Resized(max(p.Brokers, len(p.Template.Brokers))).DirCount())
+	observed := p.scenario.ObservedGrowth(&p.service, p.topics, p.template.Resized(max(p.brokers, len(p.template.Brokers))).DirCount())
 	switch isCompared := cluster.DeltaOf(topics) != nil; {
-	case !p.Service.PerBroker() && (isCompared || p.Target.IsHardware()): // the brokers of an instance share it
+	case !p.service.PerBroker() && (isCompared || p.target.IsHardware()): // the brokers of an instance share it
 		observed.Disks, observed.OfInstance = 1, true
-	case !isCompared && !(p.Target.IsHardware() && (p.Target == Disk || cluster.NamesBrokers(p.Topics))): // nothing says which disks have grown
+	case !isCompared && !(p.target.IsHardware() && (p.DiskIsOpen() || cluster.NamesBrokers(p.topics))): // nothing says which disks have grown
 		return none
 	}
 	trend := cluster.TrendOf(topics, disks, observed)
-	trend.Time = cluster.GrowthTime(p.Topics) // a probe may have a horizon of its own
+	trend.Time = cluster.GrowthTime(p.topics) // a probe may have a horizon of its own
 	return trend
 }
 
 // Backlog returns how the uploads of some topics fall behind, or nil if they keep up or the simulated sizes include the backlog.
 func (p *Problem) Backlog(d *cluster.Description, on usage.Cluster) *cluster.Backlog {
-	b := cluster.UploadBacklog(d, on, p.Survive)
+	b := cluster.UploadBacklog(d, on, p.survive)
 	if b == nil || b.Shared || (b.Lasting && d.Horizon == 0) {
 		return b
 	}

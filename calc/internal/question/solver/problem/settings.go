@@ -14,17 +14,17 @@ import (
 
 // hasOwn reports whether the user has entered a key with the name of a topic. That wins over the same key without a name, except in a plan.
 func (p *Problem) hasOwn(t *cluster.Topic, key string) bool {
-	return p.hasTyped(t, key) && !p.Input.HasRows
+	return p.hasTyped(t, key) && !p.input.HasRows
 }
 
 // hasTyped reports whether the input has a key with the name of a topic.
 func (p *Problem) hasTyped(t *cluster.Topic, key string) bool {
-	return slices.ContainsFunc(p.Input.Settings, func(e conf.Edit) bool { return e.Topic == t.Name && e.Key == key })
+	return slices.ContainsFunc(p.input.Settings, func(e conf.Edit) bool { return e.Topic == t.Name && e.Key == key })
 }
 
 // ForTopic returns an edit so that it changes one topic. The only topic usually needs no name.
 func (p *Problem) ForTopic(t *cluster.Topic, edit conf.Edit) conf.Edit {
-	if len(p.Topics.Topics) > 1 || p.hasOwn(t, edit.Key) {
+	if len(p.topics.Topics) > 1 || p.hasOwn(t, edit.Key) {
 		return edit.For(t.Name)
 	}
 	return edit
@@ -33,14 +33,14 @@ func (p *Problem) ForTopic(t *cluster.Topic, edit conf.Edit) conf.Edit {
 // ForAll returns the settings that give all topics, or all disks, one value.
 func (p *Problem) ForAll(edit conf.Edit) (settings conf.Edits) {
 	if edit.Sets(conf.Disk) {
-		return p.Scenario.AsOrdered(append(conf.Edits{edit}, p.Scenario.PathsWithoutSizes()...))
+		return p.scenario.AsOrdered(append(conf.Edits{edit}, p.scenario.PathsWithoutSizes()...))
 	}
-	for i := range p.Topics.Topics {
-		if t := &p.Topics.Topics[i]; p.hasOwn(t, edit.Key) {
+	for i := range p.topics.Topics {
+		if t := &p.topics.Topics[i]; p.hasOwn(t, edit.Key) {
 			settings = append(settings, edit.For(t.Name))
 		}
 	}
-	if len(settings) < len(p.Topics.Topics) {
+	if len(settings) < len(p.topics.Topics) {
 		settings = slices.Insert(settings, 0, edit)
 	}
 	return settings
@@ -48,22 +48,22 @@ func (p *Problem) ForAll(edit conf.Edit) (settings conf.Edits) {
 
 // DiskSetting returns the value of the setting disk that gives each broker some space, and what a broker then has.
 func (p *Problem) DiskSetting(perBroker units.Bytes) (value string, total units.Bytes) {
-	if p.Service.Limits.Scope == provider.InstanceStorage { // the setting is for the whole instance
-		value, total = p.Scenario.DiskSetting(units.Bytes(intmath.Mul(int64(perBroker), int64(p.Brokers))), p.Units)
-		return value, total / units.Bytes(p.Brokers)
+	if p.service.Limits.Scope == provider.InstanceStorage { // the setting is for the whole instance
+		value, total = p.scenario.DiskSetting(units.Bytes(intmath.Mul(int64(perBroker), int64(p.brokers))), p.units)
+		return value, total / units.Bytes(p.brokers)
 	}
-	all := int64(p.Template.FewestDirs())
-	described := int64(p.Scenario.WithoutAddedDir(p.Template).FewestDirs())
-	if described < all && p.Scenario.AddsDiskLikeOthers() {
-		value, total = p.Scenario.DiskSetting(units.Bytes(intmath.MulDivUp(int64(perBroker), described, all)), p.Units)
+	all := int64(p.template.FewestDirs())
+	described := int64(p.scenario.WithoutAddedDir(p.template).FewestDirs())
+	if described < all && p.scenario.AddsDiskLikeOthers() {
+		value, total = p.scenario.DiskSetting(units.Bytes(intmath.MulDivUp(int64(perBroker), described, all)), p.units)
 		return value, units.Bytes(intmath.MulDiv(int64(total), all, described))
 	}
-	return p.Scenario.DiskSetting(perBroker, p.Units)
+	return p.scenario.DiskSetting(perBroker, p.units)
 }
 
 // SolvedSettings returns the retention time or the size limit that each varied topic has among some topics, whichever is solved for.
 func (p *Problem) SolvedSettings(topics *cluster.Description) (settings conf.Edits) {
-	for _, i := range p.Varied {
+	for _, i := range p.varied {
 		t := &topics.Topics[i]
 		in := topics.TopicInput(t)
 		key := p.SolvedKey(in)
@@ -74,7 +74,7 @@ func (p *Problem) SolvedSettings(topics *cluster.Description) (settings conf.Edi
 
 // NameInEdits returns the name of a topic, or "" for the only one, which needs none.
 func (p *Problem) NameInEdits(t *cluster.Topic) string {
-	if len(p.Topics.Topics) > 1 {
+	if len(p.topics.Topics) > 1 {
 		return t.Name
 	}
 	return ""

@@ -14,8 +14,7 @@ import (
 // isSolved reports whether a setting is the retention that is solved for.
 func (p *Problem) isSolved(setting conf.Edit) bool {
 	row, _, _ := core.SettingOf(setting.Key)
-	key := strings.TrimPrefix(row.Key, "local.")
-	return p.Target == Retention && key == "retention.ms" || p.Target == SizeLimit && key == "retention.bytes"
+	return p.SolvesFor(strings.TrimPrefix(row.Key, "local."))
 }
 
 // changesBesideSolved returns the steps of a cluster without the solved setting of the varied topics. The other settings of a step
@@ -31,10 +30,10 @@ func (p *Problem) changesBesideSolved(changes []cluster.Change) (kept []cluster.
 		if len(others) > 0 {
 			kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: set.Topic, Settings: others}, Place: c.Place})
 		}
-		for i := range p.Topics.Topics {
-			switch t := &p.Topics.Topics[i]; {
+		for i := range p.topics.Topics {
+			switch t := &p.topics.Topics[i]; {
 			case !cluster.StepApplies(set, t):
-			case slices.Contains(p.Varied, i):
+			case slices.Contains(p.varied, i):
 				dropped = true
 			default:
 				kept = append(kept, cluster.Change{At: c.At, Do: cluster.Set{Topic: t.Name, Settings: set.Settings}, Place: c.Place})
@@ -45,14 +44,15 @@ func (p *Problem) changesBesideSolved(changes []cluster.Change) (kept []cluster.
 }
 
 // dropSolvedSteps removes the solved setting from the setting steps of the varied topics, and reports whether one had it.
-func (p *Problem) dropSolvedSteps() (dropped bool) {
+func (po poser) dropSolvedSteps() (dropped bool) {
+	p := po.problem
 	isSolved := func(field string) bool {
 		key, _, _ := strings.Cut(field, "=")
 		return p.isSolved(conf.Edit{Key: key})
 	}
-	for _, i := range p.Varied {
-		t := &p.Topics.Topics[i]
-		text, _ := p.Topics.TopicInput(t).Given("steps")
+	for _, i := range p.varied {
+		t := &p.topics.Topics[i]
+		text, _ := p.topics.TopicInput(t).Given("steps")
 		var kept []string
 		changed := false
 		for step := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ';' || r == '\n' }) {

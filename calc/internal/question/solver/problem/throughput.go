@@ -18,23 +18,23 @@ import (
 
 // checkThroughput requires a throughput, a measured size or a size limit for every topic whose throughput is not solved for.
 func (p *Problem) checkThroughput() error {
-	if p.Target == SizeLimit && cluster.HasDivisible(p.Topics) {
+	if p.target == SizeLimit && cluster.HasDivisible(p.topics) {
 		return scenario.InputError("partitions", "retention.bytes applies per partition; set partitions to the number that disk.used is for")
 	}
-	if p.Target == SizeLimit { // the solved limit bounds the topics at any throughput
+	if p.target == SizeLimit { // the solved limit bounds the topics at any throughput
 		return nil
 	}
-	solved := p.Target == Throughput && !p.UnknownRates.Others // the throughput of the topics without one is the answer
-	scalable := p.UnknownRates.Scalable()
+	solved := p.target == Throughput && !p.unknownRates.Others // the throughput of the topics without one is the answer
+	scalable := p.unknownRates.Scalable()
 	const mostProblems = 10
 	var errs []error
 	var lacking []*cluster.Topic
 	// The question as a whole needs some load: a throughput, one that is solved for, or a size limit.
-	known := p.UnknownRates.Others || slices.ContainsFunc(p.Topics.Topics, func(t cluster.Topic) bool { return p.Written(&t) })
+	known := p.unknownRates.Others || p.hasWrites()
 	solvable := solved && scalable != nil
-	hasLoad := known || solvable || p.UnknownRates.Limited != nil || p.holdsTodaysData()
+	hasLoad := known || solvable || p.unknownRates.Limited != nil || p.holdsTodaysData()
 	// Open are the topics with neither a throughput nor a size limit. Limited have only a size limit.
-	for _, t := range p.UnknownRates.Open {
+	for _, t := range p.unknownRates.Open {
 		hasSize := t.Present != nil || (solved && slices.Contains(scalable, t)) // it is measured, or follows from the answer
 		if hasSize || hasLoad && p.GrowsByUnknownKeys(t) || len(errs) == mostProblems {
 			continue
@@ -45,7 +45,7 @@ func (p *Problem) checkThroughput() error {
 		}
 		// Its throughput is solved for, but nothing limits its size at any throughput.
 		problem := &cluster.Problem{Topic: t.Name}
-		if name := p.NameInEdits(t); cluster.LogOf(p.Topics, t).Compact {
+		if name := p.NameInEdits(t); cluster.LogOf(p.topics, t).Compact {
 			problem = p.AskForKeys(t.Name)
 		} else {
 			problem.Setting = "retention.ms"
@@ -58,14 +58,14 @@ func (p *Problem) checkThroughput() error {
 		return p.askForThroughput(lacking)
 	}
 	switch {
-	case errs != nil || hasLoad || p.hasOnlyCompactedSizes() && p.Disk > 0 && p.Brokers > 0 && p.Question.For == "":
+	case errs != nil || hasLoad || p.hasOnlyCompactedSizes() && p.disk > 0 && p.brokers > 0 && p.question.For == "":
 		return errors.Join(errs...)
-	case solved && !p.UnknownRates.Any(): // no throughput is known, and none is missing
+	case solved && !p.unknownRates.Any(): // no throughput is known, and none is missing
 		return scenario.InputError("retention.ms", "no topic is specified; set retention.ms, such as 7d, or pass a file with topics")
-	case p.UnknownRates.Any(): // the topics have only their present sizes
-		g := p.UnknownRates
+	case p.unknownRates.Any(): // the topics have only their present sizes
+		g := p.unknownRates
 		g.Open = slices.Concat(g.Open, g.Limited)
-		return scenario.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", p.Units), "."))
+		return scenario.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", p.units), "."))
 	}
 	return scenario.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
 		"a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)")
@@ -73,14 +73,14 @@ func (p *Problem) checkThroughput() error {
 
 // holdsTodaysData reports whether the hardware for a change has something to hold, even if all producers stop.
 func (p *Problem) holdsTodaysData() bool {
-	delta := cluster.DeltaOf(p.Topics)
-	return delta != nil && delta.Start.Used > 0 && p.Target.IsHardware()
+	delta := cluster.DeltaOf(p.topics)
+	return delta != nil && delta.Start.Used > 0 && p.target.IsHardware()
 }
 
 // askForThroughput returns one request for all topics that nothing bounds. Its examples are for the first.
 func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 	t := topics[0]
-	log, name := cluster.LogOf(p.Topics, t), p.NameInEdits(t)
+	log, name := cluster.LogOf(p.topics, t), p.NameInEdits(t)
 	text := fmt.Sprintf("topic %q has no write throughput", t.Name)
 	if len(topics) > 1 {
 		text = fmt.Sprintf("%s have no write throughput", cluster.TopicList(cluster.NamesOf(topics)))
@@ -95,7 +95,7 @@ func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 	if log.Delete && !isOfTool {
 		ways = append(ways, fmt.Sprintf("a daily volume (%s)", conf.TopicProduce.ToText("400GB/d").For(name)),
 			fmt.Sprintf("a measured size (%s)", conf.TopicSize.ToText("2TB").For(name)), fmt.Sprintf("a size limit (%s)", names.WithTopic(name, "retention.bytes")))
-	} else if log.Compact && !p.Topics.TopicInput(t).IsSet("record.keys") {
+	} else if log.Compact && !p.topics.TopicInput(t).IsSet("record.keys") {
 		ways[0] = fmt.Sprintf("%s and the number of keys (%s)", ways[0], conf.TopicKeys.ToText("1M").For(name))
 	}
 	if isOfTool || onlyCompacts && name != "" { // that is enough for a small one
@@ -104,10 +104,10 @@ func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 	text += "; " + fmt.Sprintf("set %s", textfmt.Or(ways))
 	// For a single topic, a size per 1 MB/s is at least a partial answer. It is throughput × time, so it needs a retention time (limited),
 	// and does not hold if compaction removes records.
-	size, limited := limit.PerThroughput(log, cluster.CheckInterval(p.Topics, t), int64(t.Replication))
+	size, limited := limit.PerThroughput(log, cluster.CheckInterval(p.topics, t), int64(t.Replication))
 	if limited && !log.Compact && !isOfTool && len(topics) == 1 {
 		text += "; " + fmt.Sprintf("each 1 MB/s needs %s in the cluster, plus up to %s of whole segments",
-			p.Units.Size(size), p.Units.Size(limit.WholeSegments(log, int64(t.Partitions*t.Replication))))
+			p.units.Size(size), p.units.Size(limit.WholeSegments(log, int64(t.Partitions*t.Replication))))
 	}
 	return &cluster.Problem{Setting: "topic.produce", Topic: t.Name, Text: text}
 }

@@ -14,26 +14,26 @@ import (
 
 // With poses the same question with some settings added to the input.
 func (p *Problem) With(settings conf.Edits, meter *progress.Meter) (*Problem, error) {
-	q := p.Question
+	q := p.question
 	// The changed input must not lead to another target. With only a load it cannot, and a named target would need the brokers.
-	if !p.OnlyLoad {
-		q.For = p.Target
+	if !p.adjustments.OnlyLoad {
+		q.For = p.target
 	}
-	return Pose(p.Scenario.With(nil, settings), q, meter)
+	return Pose(p.scenario.With(nil, settings), q, meter)
 }
 
 // For poses another question about the same input, whose value for that target is ignored.
 func (p *Problem) For(target Target, meter *progress.Meter) (*Problem, error) {
-	return Pose(p.Scenario, Question{For: target, Seeds: p.Question.Seeds, IgnoreSolved: true}, meter)
+	return Pose(p.scenario, Question{For: target, Seeds: p.question.Seeds, IgnoreSolved: true}, meter)
 }
 
 // Sparing poses the question for the named topics without some. Those have the value that the change requests, unless they are held.
 func (p *Problem) Sparing(spared []string, held []HeldValue, meter *progress.Meter) (*Problem, error) {
-	q, in := p.Question, p.Scenario
+	q, in := p.question, p.scenario
 	q.held = slices.Concat(held, q.held)
 	q.spared = slices.DeleteFunc(slices.Concat(q.spared, spared), func(topic string) bool { return q.heldConfig(topic) != nil })
 	q.Named = scenario.Named{ForAll: q.Named.ForAll}
-	q.Named.Set = slices.DeleteFunc(p.NamesAt(p.Named), func(name string) bool { return slices.Contains(spared, name) })
+	q.Named.Set = slices.DeleteFunc(p.NamesAt(p.named), func(name string) bool { return slices.Contains(spared, name) })
 	if held != nil {
 		in = in.With(nil, q.heldSettings())
 	}
@@ -44,42 +44,42 @@ func (p *Problem) Sparing(spared []string, held []HeldValue, meter *progress.Met
 
 // Under returns the problem for Kafka's placement or for the balanced one.
 func (p Problem) Under(balanced bool) *Problem {
-	p.Template.Balanced = balanced
+	p.template.Balanced = balanced
 	return &p
 }
 
 // InRacks returns the problem for another number of racks.
 func (p Problem) InRacks(racks int) *Problem {
-	p.Racks = racks
+	p.racks = racks
 	return &p
 }
 
 // WithOnePlacement returns the problem for a single random placement.
 func (p Problem) WithOnePlacement() *Problem {
-	p.Template.Seeds = 1
+	p.template.Seeds = 1
 	return &p
 }
 
 // WithTopics returns the problem for the same topics with other settings or partition counts.
 func (p Problem) WithTopics(topics *cluster.Description) *Problem {
-	p.Topics = topics
+	p.topics = topics
 	return &p
 }
 
 // WithoutReserve returns the problem in which only max.disk.usage limits a disk, and not the bound of the internal topics.
 func (p Problem) WithoutReserve() *Problem {
-	p.ReservesInternal = false
+	p.reservesInternal = false
 	return &p
 }
 
 // AtMaximumDisk returns the problem in which the disks have the maximum size of autoscaling from the start.
 func (p Problem) AtMaximumDisk() *Problem {
-	p.Template = p.Template.WithDisk(p.Disk)
+	p.template = p.template.WithDisk(p.disk)
 	return &p
 }
 
 // ForBrokersWith returns the problem of how many brokers with some disk hold the topics.
 func (p Problem) ForBrokersWith(disk units.Bytes) *Problem {
-	p.Target, p.Disk, p.Template = Brokers, disk, p.Template.WithDisk(disk)
+	p.target, p.disk, p.template = Brokers, disk, p.template.WithDisk(disk)
 	return &p
 }

@@ -34,9 +34,9 @@ func TestGuardsASolvedValueIsForTheTopicsThatAChangeNames(t *testing.T) {
 		c.Named.Set, c.Named.New = strings.Fields(c.set), strings.Fields(c.added)
 		p, err := Pose(in, c.Question, progress.New(nil))
 		require.NoError(t, err, name)
-		solved := p.Varied
+		solved := p.varied
 		if c.For == Throughput {
-			solved = p.Named
+			solved = p.named
 		}
 		assert.Equal(t, c.want, strings.Join(p.NamesAt(solved), " "), name)
 		if c.For != Throughput {

@@ -59,7 +59,7 @@ type Attempt struct {
 func OfCluster(p *problem.Problem, meter *progress.Meter, result *cluster.Result, deciding usage.Case) *Attempt {
 	e := cluster.EvaluationOf(result)
 	a := &Attempt{
-		Problem: p, Progress: meter, Topics: p.Topics, Workload: WorkloadOf(result),
+		Problem: p, Progress: meter, Topics: p.Topics(), Workload: WorkloadOf(result),
 		Placement: e.Placement, Brokers: len(e.Placement.Brokers), Disk: e.Placement.Disk(), Limiting: deciding,
 	}
 	if way := cluster.TransitionOf(result); way != nil {
@@ -78,7 +78,7 @@ func (a *Attempt) IsBetterThan(other *Attempt) bool {
 		return false
 	}
 	x, y := a.Value(), other.Value()
-	improves := (x < y) == a.Problem.Target.IsHardware() // less hardware is better, and more of anything else
+	improves := (x < y) == a.Problem.Target().IsHardware() // less hardware is better, and more of anything else
 	return !other.Fits || (usage.Differ(x, y) && improves)
 }
 
@@ -106,7 +106,7 @@ func (a *Attempt) Limit() units.Bytes {
 // disk, because a small cluster rarely has enough consumer groups to come near their bound.
 func (a *Attempt) LimitAtAnyPace() units.Bytes {
 	limit := a.Problem.UsageLimit(a.Disk)
-	if !a.Problem.ReservesInternal {
+	if !a.Problem.ReservesInternal() {
 		return limit
 	}
 	return min(limit, a.Disk-min(a.Internal, a.Disk/2)-1)
@@ -180,7 +180,7 @@ func (a *Attempt) LargestOf(topics []*cluster.Topic) (most units.Bytes) {
 // UnknownRates returns the topics of an attempt that lack a throughput. Those that are held have one.
 func (a *Attempt) UnknownRates() cluster.UnknownRates {
 	u := cluster.UnknownRatesOf(a.Topics)
-	u.Open = slices.DeleteFunc(u.Open, func(t *cluster.Topic) bool { return slices.Contains(a.Problem.AtTodaysSize, t.Name) })
+	u.Open = slices.DeleteFunc(u.Open, func(t *cluster.Topic) bool { return slices.Contains(a.Problem.Adjustments().AtTodaysSize, t.Name) })
 	if len(u.Open) == 0 {
 		u.Open = nil
 	}
@@ -192,7 +192,7 @@ func (a *Attempt) Cluster() *cluster.Description {
 	d := *a.Topics
 	cluster.SetBrokers(&d, a.Placement.Cluster)
 	d.Internal = a.Placement.Internal
-	if a.Problem.Target == problem.Disk {
+	if a.Problem.DiskIsOpen() {
 		d.Brokers = a.Placement.WithDisk(a.Disk).Brokers
 	}
 	cluster.Pin(&d, a.Limiting.Seed)
@@ -215,6 +215,6 @@ func (a *Attempt) Cluster() *cluster.Description {
 
 // Worst returns the worst of the cases that the cluster must survive, for some sums of an attempt.
 func (a *Attempt) Worst(e *usage.Evaluation) (usage.Case, error) {
-	worst, err := e.Worst(usage.LogDir, a.Problem.Survive)
+	worst, err := e.Worst(usage.LogDir, a.Problem.Survive())
 	return worst, unplaceable(err)
 }

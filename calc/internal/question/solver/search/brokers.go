@@ -23,7 +23,7 @@ const largeCluster = 250
 func (brokers) value(a *Attempt) int64 { return int64(a.Brokers) }
 
 func (u brokers) find() (*Attempt, error) {
-	w, err := u.prober.simulate(u.problem.Topics)
+	w, err := u.prober.simulate(u.problem.Topics())
 	if err != nil {
 		return nil, err
 	}
@@ -103,23 +103,23 @@ func (u brokers) fewestThatFit(w *Workload) (*Attempt, error) {
 func (u brokers) unlimitedSearch(w *Workload) usage.BrokerSearch {
 	p := u.problem
 	search := usage.BrokerSearch{
-		Workload: w.Sizes, Limit: p.UsageLimit(p.Disk), Survive: p.Survive, Racks: p.Racks, Dirs: p.Template.FewestDirs(),
-		Least: p.FewestBrokers(), WholeRacks: p.Service.Limits.Zones > 0 || p.Service.Limits.EvenZones, Spread: cluster.AssumedCounts(p.Topics) > 0,
-		Sold: p.Scenario.SoldBrokers(), Any: u.prober.limits.AnyBrokers,
+		Workload: w.Sizes, Limit: p.UsageLimit(p.Disk()), Survive: p.Survive(), Racks: p.Racks(), Dirs: p.Template().FewestDirs(),
+		Least: p.FewestBrokers(), WholeRacks: p.Service().Limits.Zones > 0 || p.Service().Limits.EvenZones, Spread: cluster.AssumedCounts(p.Topics()) > 0,
+		Sold: p.Scenario().SoldBrokers(), Any: u.prober.limits.AnyBrokers,
 	}
 	if search.Spread { // the growth may need more brokers than the search would reach from the data alone
-		forGrowth := p.Trend(p.Topics, &usage.Placement{Cluster: p.Template}).BrokersFor(p.Template.DirCount(), search.Limit, w.Horizon)
+		forGrowth := p.Trend(p.Topics(), &usage.Placement{Cluster: p.Template()}).BrokersFor(p.Template().DirCount(), search.Limit, w.Horizon)
 		search.Least = max(search.Least, min(forGrowth, largeCluster))
 	}
 	// Data that expires is no reason to add brokers, as long as today's hold it; see [prober.judgeFromToday].
-	today := p.Scenario.BrokersToday()
-	if w.afterToday != nil && w.Sizes.EvenBrokers(p.Disk) <= today && today < w.Sizes.EvenBrokers(search.Limit) {
-		search.Limit = p.Disk
+	today := p.Scenario().BrokersToday()
+	if w.afterToday != nil && w.Sizes.EvenBrokers(p.Disk()) <= today && today < w.Sizes.EvenBrokers(search.Limit) {
+		search.Limit = p.Disk()
 		search.Least = max(search.Least, today)
 	}
-	if most := int(p.Service.Limits.MaxReplicasPerBroker); most > 0 {
+	if most := int(p.Service().Limits.MaxReplicasPerBroker); most > 0 {
 		// With at most 1,000 replicas per broker, 2,500 replicas need 3 brokers, however small they are.
-		search.Least = max(search.Least, (problem.ReplicasOf(p.Topics)-1)/most+1)
+		search.Least = max(search.Least, (problem.ReplicasOf(p.Topics())-1)/most+1)
 	}
 	return search
 }
@@ -128,9 +128,9 @@ func (u brokers) unlimitedSearch(w *Workload) usage.BrokerSearch {
 // writes and the replicas of each broker.
 func (u brokers) try(w *Workload, brokers int) (a *Attempt, err error) {
 	p := u.problem
-	d := p.Topics
+	d := p.Topics()
 	if cluster.AssumedCounts(d) > 0 { // an assumed partition count follows the brokers, and changes the size of each partition
-		d = cluster.OnBrokers(d, p.Template.Resized(brokers))
+		d = cluster.OnBrokers(d, p.Template().Resized(brokers))
 		if w, err = u.prober.simulate(d); err != nil {
 			return nil, err
 		}
@@ -140,10 +140,10 @@ func (u brokers) try(w *Workload, brokers int) (a *Attempt, err error) {
 		a.Fits, err = u.fitsAfterRemoval(a)
 	}
 	// More brokers lower the writes per broker, but only until every replica has a broker of its own.
-	if err == nil && p.Service.Throttles(a.Load().Rate) && brokers < problem.ReplicasOf(d) {
+	if err == nil && p.Service().Throttles(a.Load().Rate) && brokers < problem.ReplicasOf(d) {
 		a.Fits = false
 	}
-	if limit := p.Service.Limits.MaxReplicasPerBroker; err == nil && a.Fits && limit > 0 {
+	if limit := p.Service().Limits.MaxReplicasPerBroker; err == nil && a.Fits && limit > 0 {
 		var most int64
 		most, err = a.Evaluate().MostReplicas(usage.Broker)
 		a.Fits = most <= limit
@@ -155,17 +155,17 @@ func (u brokers) try(w *Workload, brokers int) (a *Attempt, err error) {
 // That one starts from today's replicas, so it can be less even than the attempt's own.
 func (u brokers) fitsAfterRemoval(a *Attempt) (bool, error) {
 	p := u.problem
-	if len(p.Existing) == 0 || a.Brokers >= len(p.Template.Brokers) {
+	if len(p.Existing()) == 0 || a.Brokers >= len(p.Template().Brokers) {
 		return true, nil
 	}
-	after, err := a.Worst(p.Template.AfterRemoval(a.Brokers, a.Workload.Sizes, p.Existing))
+	after, err := a.Worst(p.Template().AfterRemoval(a.Brokers, a.Workload.Sizes, p.Existing()))
 	return intmath.Add(a.Needs, max(after.Scaled-a.Limiting.Scaled, 0)) <= a.Limit(), err
 }
 
 // FitsOnBrokers reports whether the topics of a problem about the brokers fit on some number of them.
 func FitsOnBrokers(p *problem.Problem, meter *progress.Meter, count int) bool {
 	u := brokers{p, newProber(p, meter, Limits{})}
-	w, err := u.prober.simulate(p.Topics)
+	w, err := u.prober.simulate(p.Topics())
 	if err != nil {
 		return false
 	}

@@ -19,7 +19,7 @@ type disk struct {
 func (disk) value(a *Attempt) int64 { return int64(a.Disk) }
 
 func (u disk) find() (*Attempt, error) {
-	w, err := u.prober.simulate(u.problem.Topics)
+	w, err := u.prober.simulate(u.problem.Topics())
 	if err != nil {
 		return nil, err
 	}
@@ -28,7 +28,7 @@ func (u disk) find() (*Attempt, error) {
 
 // holding returns the attempt with the smallest disk for the simulated topics.
 func (u disk) holding(w *Workload) (*Attempt, error) {
-	a, err := u.prober.try(u.problem.Topics, w, u.prober.place(w, u.problem.Brokers), false)
+	a, err := u.prober.try(u.problem.Topics(), w, u.prober.place(w, u.problem.Brokers()), false)
 	if err != nil {
 		return nil, err
 	}
@@ -45,17 +45,17 @@ func (a *Attempt) SolveDiskUnder(p *problem.Problem) (*Attempt, error) {
 func (a *Attempt) OnDiskFor(peak units.Bytes) *Attempt {
 	p, sized := a.Problem, *a
 	sized.Disk, sized.Fits = a.SmallestDisk(peak), true
-	if p.Service.Offer == nil || !p.Service.PerBroker() {
+	if p.Service().Offer == nil || !p.Service().PerBroker() {
 		return &sized
 	}
 	if account, reserves := provider.NewAccount(*sized.Request()); reserves { // the reservation is per log directory
 		sized.Disk = max(sized.Disk, account.Needed()*units.Bytes(a.Placement.FewestDirs()))
 	}
-	if volumes := units.Bytes(p.Scenario.Volumes()); p.Input.IsChange {
-		share, _ := core.ParseAmount(conf.Disk, p.Scenario.ShareOnSale(sized.Disk/volumes)) // 0 without a total
+	if volumes := units.Bytes(p.Scenario().Volumes()); p.Input().IsChange {
+		share, _ := core.ParseAmount(conf.Disk, p.Scenario().ShareOnSale(sized.Disk/volumes)) // 0 without a total
 		sized.Disk = max(sized.Disk, share*volumes)
 	}
-	size, isSold := p.Service.Limits.Purchasable(p.Scenario.WithLeastIncrease(sized.Disk))
+	size, isSold := p.Service().Limits.Purchasable(p.Scenario().WithLeastIncrease(sized.Disk))
 	sized.Disk, sized.Fits = cmp.Or(size, sized.Disk), isSold
 	return &sized
 }

@@ -67,12 +67,12 @@ func (a *Attempt) IsAccepted() bool { return a.Order().IsAccepted() }
 // isThrottled reports whether the service throttles the busiest broker of an attempt that fits. Its rules take time, so they are checked
 // only if the writes of all brokers together are too much for one.
 func (a *Attempt) isThrottled() bool {
-	return a.Problem.Service.Throttles(a.Workload.Sizes.Load(1).Rate) && a.Order().Throttles()
+	return a.Problem.Service().Throttles(a.Workload.Sizes.Load(1).Rate) && a.Order().Throttles()
 }
 
 // Order returns the order for an attempt that fits, with the service's verdicts.
 func (a *Attempt) Order() (o Order) {
-	p, svc := a.Problem, &a.Problem.Service
+	p, svc := a.Problem, a.Problem.Service()
 	if svc.Offer == nil {
 		return o
 	}
@@ -92,8 +92,8 @@ func (a *Attempt) Order() (o Order) {
 		_ = o.Request.Set(o.StorageKey, typed)
 		o.Verdicts = provider.Check(*o.Request)
 	}
-	if rule := p.Scenario.KeptByLayout("disk"); rule != nil && p.Target == problem.Disk {
-		if today := p.Scenario.ServiceDiskToday(); 0 < today && today < a.Disk {
+	if rule := p.Scenario().KeptByLayout("disk"); rule != nil && p.DiskIsOpen() {
+		if today := p.Scenario().ServiceDiskToday(); 0 < today && today < a.Disk {
 			o.KeepsDisks = rule
 		}
 	}
@@ -110,10 +110,10 @@ func (o *Order) buyStorage(a *Attempt) {
 	} else if reserves { // the service's formula decides the storage, and not the simulated usage
 		storage = account.Needed()
 		key = "storage"
-	} else if _, known := o.Request.DiskUsage(); known && a.Problem.Target == problem.Disk { // so does the service's cleanup, on one disk for all partitions
+	} else if _, known := o.Request.DiskUsage(); known && a.Problem.DiskIsOpen() { // so does the service's cleanup, on one disk for all partitions
 		storage = a.SmallestDisk(intmath.Add(a.PeakOfInstance(o.Request), a.GrowthOfInstance()))
 	}
-	size, isSold := a.Problem.Service.Limits.Purchasable(storage)
+	size, isSold := a.Problem.Service().Limits.Purchasable(storage)
 	if !isSold {
 		o.Unsold = &Unsold{key, storage}
 		return
@@ -126,13 +126,13 @@ func (o *Order) buyStorage(a *Attempt) {
 // keeps data longer than Kafka does, and storage that the data exceeds. It reports whether there were any.
 func (o *Order) complete(p *problem.Problem) (changed bool) {
 	for _, v := range o.Verdicts {
-		if sizes := p.Service.Limits.Sizes; v.Effect == provider.Blocked && len(v.Fixes) == 0 && p.OrdersReservation() && sizes != nil {
+		if sizes := p.Service().Limits.Sizes; v.Effect == provider.Blocked && len(v.Fixes) == 0 && p.OrdersReservation() && sizes != nil {
 			// No size holds the data with headroom, so the verdict is that on the largest.
 			v.Fixes = []provider.Fix{{Main: conf.Edit{Key: "storage", Value: slices.Max(sizes).Text()}}}
 		}
 		for _, f := range v.Fixes {
-			openSize := f.Main.Key == "broker.size" && p.Service.Option(f.Main.Key) == ""
-			solvedDisk := f.Main.SetsUnnamed(conf.Disk) && o.StorageKey == f.Main.Key && p.Target == problem.Disk
+			openSize := f.Main.Key == "broker.size" && p.Service().Option(f.Main.Key) == ""
+			solvedDisk := f.Main.SetsUnnamed(conf.Disk) && o.StorageKey == f.Main.Key && p.DiskIsOpen()
 			solvedStorage := f.Main.Key == "storage" && o.StorageKey == f.Main.Key
 			if !openSize && !solvedDisk && !solvedStorage {
 				continue
@@ -156,7 +156,7 @@ func (o *Order) complete(p *problem.Problem) (changed bool) {
 
 // Request returns an attempt as a request to the service, without a disk.
 func (a *Attempt) Request() *provider.Request {
-	req, _ := a.Problem.Service.Request(a.Topics) // the scenario has validated the options
+	req, _ := a.Problem.Service().Request(a.Topics) // the scenario has validated the options
 	req.Yield = a.Progress.Alive
 	for i := range req.Topics {
 		t, config := &a.Topics.Topics[i], &req.Topics[i].Config
@@ -165,7 +165,7 @@ func (a *Attempt) Request() *provider.Request {
 			config.Reset("topic.size")
 			config.PutText(conf.PartitionSize, max(1, cluster.MeanSize(t)).ShortText())
 		}
-		if a.Problem.InventedHorizon { // the rules must know that a topic may keep growing
+		if a.Problem.Adjustments().InventedHorizon { // the rules must know that a topic may keep growing
 			config.Reset("horizon")
 		}
 		if t.Count > 1 {
@@ -186,7 +186,7 @@ func (a *Attempt) Request() *provider.Request {
 // PeakOfInstance returns the peak by the service's own simulation. That starts empty, so the peak of a change is at least that of its logs.
 func (a *Attempt) PeakOfInstance(req *provider.Request) units.Bytes {
 	used, _ := req.DiskUsage() // every topic has been simulated
-	if a.Problem.Target == problem.Disk && a.Problem.Input.IsChange {
+	if a.Problem.DiskIsOpen() && a.Problem.Input().IsChange {
 		return max(used.Used, slices.Max(a.Evaluate().Total()))
 	}
 	return used.Used
@@ -194,7 +194,7 @@ func (a *Attempt) PeakOfInstance(req *provider.Request) units.Bytes {
 
 // ServiceBounds returns the range of a size setting that the service accepts.
 func (a *Attempt) ServiceBounds(key string) (least, most units.Bytes) {
-	if a.Problem.Service.Offer == nil {
+	if a.Problem.Service().Offer == nil {
 		return 0, math.MaxInt64
 	}
 	return BoundsOf(a.Request(), key)

@@ -86,14 +86,14 @@ func (pr *prober) try(d *cluster.Description, w *Workload, placed *usage.Placeme
 	p := pr.problem
 	a := &Attempt{
 		Problem: p, Progress: pr.progress, unknown: pr.unknown,
-		Topics: d, Workload: cmp.Or(w.withToday, w), Placement: placed, Brokers: len(placed.Brokers), Disk: p.Disk,
+		Topics: d, Workload: cmp.Or(w.withToday, w), Placement: placed, Brokers: len(placed.Brokers), Disk: p.Disk(),
 	}
 	err := pr.judgeFromToday(a)
 	if err != nil {
 		return a, err
 	}
 	e := a.Evaluate()
-	if p.Service.PerBroker() { // Kafka's internal topics count only on disks that the user buys per broker
+	if p.Service().PerBroker() { // Kafka's internal topics count only on disks that the user buys per broker
 		if a.Internal, err = e.InternalBytes(); err != nil {
 			return a, unplaceable(err)
 		}
@@ -101,7 +101,7 @@ func (pr *prober) try(d *cluster.Description, w *Workload, placed *usage.Placeme
 	if quick {
 		e.GiveUpAbove = a.Limit()
 	}
-	a.Future, err = e.WorstFuture(a.Trend(), p.Survive)
+	a.Future, err = e.WorstFuture(a.Trend(), p.Survive())
 	a.Limiting, a.Growth = a.Future.Logs, max(a.Future.Peak().Scaled-a.Future.Logs.Scaled, 0)
 	a.Needs = intmath.Add(e.WithMargin(a.Limiting.Fullest), a.Growth)
 	a.Fits = a.Needs <= a.Limit()
@@ -115,11 +115,11 @@ func (pr *prober) judgeFromToday(a *Attempt) error {
 	if settled == nil {
 		return nil
 	}
-	_, way, err := a.Evaluate().Transition(cluster.DeltaOf(a.Topics).Start, usage.Goals{Survive: pr.problem.Survive})
+	_, way, err := a.Evaluate().Transition(cluster.DeltaOf(a.Topics).Start, usage.Goals{Survive: pr.problem.Survive()})
 	if err != nil {
 		return unplaceable(err)
 	}
-	if way.IsJudged || pr.problem.Target == problem.Disk && way.Highest.Scaled > way.Settled.Scaled {
+	if way.IsJudged || pr.problem.DiskIsOpen() && way.Highest.Scaled > way.Settled.Scaled {
 		a.Overshoots = way.Overshoots()
 		a.Way = way
 	} else {
@@ -142,11 +142,11 @@ func (pr *prober) checkSteps(a *Attempt) {
 // limit.
 func (a *Attempt) TryAsGiven(p *problem.Problem) (*Attempt, error) {
 	pr := newProber(p, a.Progress, Limits{})
-	w, err := pr.simulateAny(p.Topics)
+	w, err := pr.simulateAny(p.Topics())
 	if err != nil {
 		return nil, err
 	}
-	return pr.try(p.Topics, w, a.Placement, false)
+	return pr.try(p.Topics(), w, a.Placement, false)
 }
 
 // TryPlacedAs judges the topics and the number of brokers of an attempt with the racks and the placement of a variant of its problem.

@@ -34,7 +34,7 @@ type scale interface {
 
 // scaleOf returns the retention time or the throughput, whichever the prober's problem leaves open.
 func scaleOf(pr *prober) scale {
-	if pr.problem.Target == problem.Retention {
+	if pr.problem.Target() == problem.Retention {
 		return retention{pr.problem, pr}
 	}
 	return throughput{pr.problem, pr}
@@ -56,7 +56,7 @@ func (u reserved) find() (*Attempt, error) {
 	if err != nil || !a.Fits {
 		a, err = u.try(max(u.scale.round(x), least))
 	}
-	if err != nil || !a.Fits || u.problem.Target != problem.Throughput {
+	if err != nil || !a.Fits || u.problem.Target() != problem.Throughput {
 		return a, err
 	}
 	a.CutShort = !bounded
@@ -95,7 +95,7 @@ func (u reserved) try(x int64) (*Attempt, error) {
 	if err != nil {
 		return nil, err
 	}
-	a, err := u.prober.try(limited.Topics, w, u.prober.place(w, u.problem.Brokers), false)
+	a, err := u.prober.try(limited.Topics, w, u.prober.place(w, u.problem.Brokers()), false)
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +116,7 @@ func (u reserved) withNeededLimits(x int64) (*Attempt, error) {
 	followsValue := false
 	for i := range a.Topics.Topics {
 		t := &a.Topics.Topics[i]
-		isSolved := slices.Contains(p.Varied, i) || p.IsScaled(t) && !p.IsSpared(t)
+		isSolved := slices.Contains(p.Varied(), i) || p.IsScaled(t) && !p.IsSpared(t)
 		if withValue.Written(t) && limit.Expires(cluster.LogOf(a.Topics, t)) && (isSolved || p.IsCutByDefault(a.Topics, t)) {
 			timed = append(timed, i)
 			followsValue = followsValue || isSolved
@@ -129,10 +129,10 @@ func (u reserved) withNeededLimits(x int64) (*Attempt, error) {
 	if err != nil {
 		return nil, err
 	}
-	req, _ := p.Service.Request(p.Topics) // the scenario has validated the options
+	req, _ := p.Service().Request(p.Topics()) // the scenario has validated the options
 	smallest, _ := BoundsOf(req, "retention.bytes")
 	for i, size := range limits {
-		limits[i] = p.Units.UpAsSetting(max(size, smallest))
+		limits[i] = p.Units().UpAsSetting(max(size, smallest))
 	}
 	a.NeededLimits = limits
 	a.Topics = withSizeLimits(a.Topics, timed, func(i int) units.Bytes { return limits[i] })
@@ -145,7 +145,7 @@ const wholeReservation = 1 << 40
 
 // reservedShare returns the higher of two shares: that of the permitted reservation, and that of the maximum retention.bytes.
 func (u reserved) reservedShare(a *Attempt) units.Bytes {
-	req, _ := u.problem.Service.Request(a.Topics) // the scenario has validated the options
+	req, _ := u.problem.Service().Request(a.Topics) // the scenario has validated the options
 	account, _ := provider.NewAccount(*req)
 	_, most := BoundsOf(req, "retention.bytes")
 	share := func(part, whole units.Bytes) units.Bytes {

@@ -52,7 +52,7 @@ func (u retention) longest() (*Attempt, error) {
 	}
 	// A varying throughput is simulated to the horizon. If that takes a second or more, the probes use a shorter simulation with nearly
 	// the same peak.
-	q.shortened = cluster.Varies(u.problem.Topics) && cluster.EffortOf(u.topicsWith(q.snap(units.Day)), u.prober.progress.Alive).Costly
+	q.shortened = cluster.Varies(u.problem.Topics()) && cluster.EffortOf(u.topicsWith(q.snap(units.Day)), u.prober.progress.Alive).Costly
 	a, err := q.narrow()
 	if err != nil || !q.shortened {
 		return a, err
@@ -98,7 +98,7 @@ func (u retention) at(x int64) *Attempt {
 func ShownRetention(p *problem.Problem, time units.Millis) units.Millis {
 	steps := [...]units.Millis{units.Day, units.Hour, units.Minute, units.Second}
 	for i, unit := range steps[1:] {
-		if time >= steps[i] && p.Service.Limits.RetentionStep == 0 { // a service's step must not be rounded away
+		if time >= steps[i] && p.Service().Limits.RetentionStep == 0 { // a service's step must not be rounded away
 			return time / unit * unit
 		}
 	}
@@ -107,9 +107,9 @@ func ShownRetention(p *problem.Problem, time units.Millis) units.Millis {
 
 // topicsWith returns a copy of the topics with a retention time for the varied ones.
 func (u retention) topicsWith(retention units.Millis) *cluster.Description {
-	d := *u.problem.Topics
+	d := *u.problem.Topics()
 	d.Topics = slices.Clone(d.Topics)
-	for _, i := range u.problem.Varied {
+	for _, i := range u.problem.Varied() {
 		t := &d.Topics[i]
 		in := d.TopicInput(t)
 		key, value := problem.RetentionKey(in), retention
@@ -131,8 +131,8 @@ func (u retention) topicsWith(retention units.Millis) *cluster.Description {
 // limitedBySize reports whether all varied topics have a size limit.
 func (u retention) limitedBySize() bool {
 	p := u.problem
-	return !slices.ContainsFunc(p.Varied, func(i int) bool {
-		in := p.Topics.TopicInput(&p.Topics.Topics[i])
+	return !slices.ContainsFunc(p.Varied(), func(i int) bool {
+		in := p.Topics().TopicInput(&p.Topics().Topics[i])
 		// local.retention.bytes counts only for a tiered topic.
 		return in.Value(conf.RetentionBytes) < 0 && (problem.RetentionKey(in) == "retention.ms" || in.Value(conf.LocalRetentionBytes) < 0)
 	})
@@ -140,7 +140,7 @@ func (u retention) limitedBySize() bool {
 
 // onlyCompacted reports whether all varied topics of an attempt are compacted.
 func (u retention) onlyCompacted(a *Attempt) bool {
-	return !slices.ContainsFunc(u.problem.Varied, func(i int) bool { return !cluster.LogOf(a.Topics, &a.Topics.Topics[i]).Compact })
+	return !slices.ContainsFunc(u.problem.Varied(), func(i int) bool { return !cluster.LogOf(a.Topics, &a.Topics.Topics[i]).Compact })
 }
 
 // bracket is the range in which the longest retention time that fits must lie.
@@ -156,10 +156,10 @@ type bracket struct {
 }
 
 func (u retention) newBracket() *bracket {
-	p, l := u.problem, &u.problem.Service.Limits
+	p, l := u.problem, &u.problem.Service().Limits
 	// A service narrows the range with its minimum, maximum and step, each of which is 0 if it has none.
 	q := &bracket{problem: p, prober: u.prober, retention: u, least: max(ShortestRetention, l.MinRetention, l.RetentionStep, p.KeepingLoads())}
-	q.most = max(q.least, min(LongestRetention, cmp.Or(p.Service.LongestRetention(), LongestRetention), p.RemoteRetention()))
+	q.most = max(q.least, min(LongestRetention, cmp.Or(p.Service().LongestRetention(), LongestRetention), p.RemoteRetention()))
 	return q
 }
 
@@ -206,7 +206,7 @@ func (q *bracket) beyond() (*Attempt, error) {
 	more := q.fits.Retention + q.fits.Retention/50
 	isSlow := len(q.fits.Workload.Profiles) > ManyProfiles || q.shortened
 	// The extra probe is skipped if it is out of range, or if it takes too long. A service with a step would reject a time 2 % longer.
-	if more > q.most || q.problem.Service.Limits.RetentionStep > 0 || isSlow {
+	if more > q.most || q.problem.Service().Limits.RetentionStep > 0 || isSlow {
 		return nil, nil
 	}
 	a, err := q.try(more)
@@ -251,7 +251,7 @@ func (q *bracket) nextProbe() units.Millis {
 
 // unit returns the step in which retention times of this length are tried.
 func (q *bracket) unit(t units.Millis) units.Millis {
-	if step := q.problem.Service.Limits.RetentionStep; step > 0 {
+	if step := q.problem.Service().Limits.RetentionStep; step > 0 {
 		return step
 	}
 	for _, u := range [...]units.Millis{units.Day, units.Hour, 10 * units.Minute, units.Minute, units.Second} {
@@ -286,7 +286,7 @@ func (q *bracket) try(retention units.Millis) (*Attempt, error) {
 		return nil, err
 	}
 	if q.placement == nil {
-		q.placement = q.prober.place(w, q.problem.Brokers) // it does not depend on the sizes, so all probes share it
+		q.placement = q.prober.place(w, q.problem.Brokers()) // it does not depend on the sizes, so all probes share it
 	}
 	a, err := q.prober.try(d, w, q.placement, false)
 	a.Retention = retention

@@ -28,13 +28,13 @@ type unknown interface {
 // unknownOf returns the unknown of a prober's problem.
 func unknownOf(pr *prober) unknown {
 	switch p := pr.problem; {
-	case p.Target == problem.Disk:
+	case p.DiskIsOpen():
 		return disk{p, pr}
-	case p.Target == problem.Brokers:
+	case p.BrokersAreOpen():
 		return brokers{p, pr}
 	case p.LimitsByTime():
 		return sizeLimitForTime{p, pr}
-	case p.Target == problem.SizeLimit:
+	case p.Target() == problem.SizeLimit:
 		return sizeLimit{p, pr}
 	case p.SolvesThroughLimits():
 		return reserved{p, pr, scaleOf(pr)}
@@ -50,14 +50,14 @@ func unknownOf(pr *prober) unknown {
 func Solve(p *problem.Problem, meter *progress.Meter, limits Limits) (*Attempt, error) {
 	a, err := solveOnce(p, meter, limits)
 	// If the disk or the brokers are solved for, the load is given, so the assumed counts are final.
-	if err != nil || !a.Fits || p.Target.IsHardware() {
+	if err != nil || !a.Fits || p.Target().IsHardware() {
 		return a, err
 	}
 	counts := cluster.ChoicesOf(cluster.OnBrokers(a.Topics, a.Placement.Cluster)).Partitions
-	if maps.Equal(counts, cluster.ChoicesOf(p.Topics).Partitions) {
+	if maps.Equal(counts, cluster.ChoicesOf(p.Topics()).Partitions) {
 		return a, nil
 	}
-	again, err := solveOnce(a.Problem.WithTopics(cluster.WithCounts(p.Topics, a.Placement.Cluster, counts)), meter, limits)
+	again, err := solveOnce(a.Problem.WithTopics(cluster.WithCounts(p.Topics(), a.Placement.Cluster, counts)), meter, limits)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func solveOnce(p *problem.Problem, meter *progress.Meter, limits Limits) (*Attem
 // retention time is at least an hour.
 func SolveFix(p *problem.Problem, meter *progress.Meter) (a *Attempt, ok bool) {
 	limits := Limits{OfFix: true}
-	if p.Target == problem.Retention && !(retention{p, newProber(p, meter, limits)}).fits(units.Hour) { // one simulation saves the search
+	if p.Target() == problem.Retention && !(retention{p, newProber(p, meter, limits)}).fits(units.Hour) { // one simulation saves the search
 		return nil, false
 	}
 	a, err := Solve(p, meter, limits)

@@ -41,13 +41,13 @@ func TestSolveFindsEachUnknown(t *testing.T) {
 		{"", problem.SizeLimit, orders + "brokers=3 retention.ms=1d", 864e9 / 3}, // without a disk, it keeps the time
 	} {
 		p := pose(t, c.service, c.target, c.settings)
-		posed := string(p.Topics.AppendJSON(nil))
+		posed := string(p.Topics().AppendJSON(nil))
 		a, err := Solve(p, progress.New(nil), Limits{})
 		require.NoError(t, err, c.settings)
 		assert.True(t, a.Fits, c.settings)
 		assert.InEpsilon(t, c.want, a.Value(), 0.02, c.settings)
 		assert.LessOrEqual(t, a.Needs, a.Limit(), c.settings)
-		assert.Equal(t, posed, string(p.Topics.AppendJSON(nil)), "the search has changed the problem of %s", c.settings)
+		assert.Equal(t, posed, string(p.Topics().AppendJSON(nil)), "the search has changed the problem of %s", c.settings)
 	}
 }
 
@@ -87,7 +87,7 @@ func TestOnlyASmallDiskGivesUpTheReserve(t *testing.T) {
 		p := pose(t, "", problem.Retention, "topic.produce=10kB/s partitions=1 replication.factor=3 brokers=3 segment.bytes=2GB segment.ms=30d produce.start=0 disk="+disk)
 		a, err := Solve(p, progress.New(nil), Limits{})
 		require.NoError(t, err, disk)
-		assert.Equal(t, []bool{true, keepsReserve, true}, []bool{a.Fits, a.Problem.ReservesInternal, p.ReservesInternal}, disk)
+		assert.Equal(t, []bool{true, keepsReserve, true}, []bool{a.Fits, a.Problem.ReservesInternal(), p.ReservesInternal()}, disk)
 	}
 }
 

@@ -52,7 +52,7 @@ func (u sizeLimit) find() (*Attempt, error) {
 	_, serviceMaximum := first.ServiceBounds("retention.bytes")
 	size := min(u.byArithmetic(first), serviceMaximum)
 	for margin := int64(1); size >= smallestSizeLimit; margin *= 2 {
-		size = u.problem.Units.DownAsSetting(size)
+		size = u.problem.Units().DownAsSetting(size)
 		a, err := u.try(size, first.Placement)
 		if err != nil || a.Fits {
 			return a, err
@@ -75,7 +75,7 @@ func (u sizeLimit) find() (*Attempt, error) {
 // withinPace bisects between an attempt that fits and a limit with which autoscaling falls behind. No arithmetic has that pace.
 func (u sizeLimit) withinPace(best *Attempt, over units.Bytes) (*Attempt, error) {
 	for fits := best.SizeLimit; over-fits > fits/200; {
-		size := u.problem.Units.DownAsSetting((fits + over) / 2)
+		size := u.problem.Units().DownAsSetting((fits + over) / 2)
 		if size <= fits {
 			break
 		}
@@ -95,7 +95,7 @@ func (u sizeLimit) withinPace(best *Attempt, over units.Bytes) (*Attempt, error)
 func (u sizeLimit) byArithmetic(a *Attempt) units.Bytes {
 	p := u.problem
 	if !p.LimitsReservation() {
-		return infer.LargestSizeLimit(a.Evaluate(), a.LimitedTopics(), p.Survive, a.Limit()-a.Growth)
+		return infer.LargestSizeLimit(a.Evaluate(), a.LimitedTopics(), p.Survive(), a.Limit()-a.Growth)
 	}
 	account, _ := provider.NewAccount(*a.Request())
 	return infer.LargestWithin(account.Limit, func(size units.Bytes) (units.Bytes, bool) {
@@ -118,10 +118,10 @@ func (u sizeLimit) try(size units.Bytes, p *usage.Placement) (*Attempt, error) {
 		return nil, err
 	}
 	if p == nil {
-		p = u.prober.place(w, u.problem.Brokers)
+		p = u.prober.place(w, u.problem.Brokers())
 	}
 	a, err := u.prober.try(d, w, p, false)
-	for _, i := range u.problem.Varied { // it is below size if retention.bytes caps the local limit of every topic
+	for _, i := range u.problem.Varied() { // it is below size if retention.bytes caps the local limit of every topic
 		_, applied := cluster.LogOf(d, &d.Topics[i]).LocalRetention()
 		a.SizeLimit = max(a.SizeLimit, applied)
 	}
@@ -134,7 +134,7 @@ func (u sizeLimit) try(size units.Bytes, p *usage.Placement) (*Attempt, error) {
 
 // withSizeLimit returns a copy of a problem's topics with a size limit for the varied ones.
 func withSizeLimit(p *problem.Problem, size units.Bytes) *cluster.Description {
-	return withSizeLimits(p.Topics, p.Varied, func(int) units.Bytes { return size })
+	return withSizeLimits(p.Topics(), p.Varied(), func(int) units.Bytes { return size })
 }
 
 // withSizeLimits returns a copy of the topics with a size limit for those at some indexes.
@@ -160,7 +160,7 @@ func (a *Attempt) LimitedTopics() map[int]infer.Limited {
 	next := 0 // index in w.Topics, where a described topic with a Count has that many entries
 	for i, described := range a.Topics.Topics {
 		count := max(described.Count, 1)
-		if slices.Contains(a.Problem.Varied, i) {
+		if slices.Contains(a.Problem.Varied(), i) {
 			// The busiest partition stands for the topic, because it receives most between two retention checks.
 			hottest := slices.MaxFunc(w.Topics[next].Profiles, func(x, y int) int { return cmp.Compare(w.Profiles[x].Rate, w.Profiles[y].Rate) })
 			topic := infer.LimitedOf(w.Profiles[hottest].Scenario)
@@ -181,14 +181,14 @@ func (a *Attempt) AllowsSizeLimit(segment units.Bytes) bool {
 		t.Log.SegmentBytes = segment
 		topics[i] = t
 	}
-	return infer.LargestSizeLimit(a.Evaluate(), topics, a.Problem.Survive, a.Limit()) >= smallestSizeLimit
+	return infer.LargestSizeLimit(a.Evaluate(), topics, a.Problem.Survive(), a.Limit()) >= smallestSizeLimit
 }
 
 // FitsWithoutSizeLimit reports whether the disks of an attempt hold the varied topics once their size limits are removed.
 func (a *Attempt) FitsWithoutSizeLimit() bool {
 	p := a.Problem
 	// Without a throughput, the size without a limit is unknown. A reservation does not depend on what the topics store.
-	if p.UnknownRates.Any() || p.LimitsReservation() || p.LimitsByTime() {
+	if p.UnknownRates().Any() || p.LimitsReservation() || p.LimitsByTime() {
 		return false
 	}
 	pr, d := newProber(p, a.Progress, Limits{}), withSizeLimit(p, NoSizeLimit)
@@ -235,7 +235,7 @@ func (a *Attempt) CutsKnownTraffic() bool {
 
 // RaisedLimits returns the topics that have a lower limit today than in an attempt, by their index.
 func (a *Attempt) RaisedLimits() (topics []int) {
-	for _, i := range a.Problem.Varied {
+	for _, i := range a.Problem.Varied() {
 		_, solved := cluster.LogOf(a.Topics, &a.Topics.Topics[i]).LocalRetention()
 		if today := a.Problem.TodaysLimit(i); 0 <= today && today < solved {
 			topics = append(topics, i)

@@ -48,7 +48,7 @@ func LargestAtTraffic(guaranteed *Attempt, comparer fit.Comparer, deletes func(*
 func (u atTrafficSearch) largest(guaranteed *Attempt) (largest *Attempt, verdict fit.Compared) {
 	p := u.problem
 	_, serviceMaximum := guaranteed.ServiceBounds("retention.bytes")
-	search := infer.LimitSearch{From: u.probeOf(guaranteed), Most: min(serviceMaximum, guaranteed.Disk), Units: p.Units}
+	search := infer.LimitSearch{From: u.probeOf(guaranteed), Most: min(serviceMaximum, guaranteed.Disk), Units: p.Units()}
 	// A comparison is slow, and its disks alone are enough to choose the first limit.
 	near := min(max(search.From.Projected(), guaranteed.SizeLimit), search.Most)
 	wanted := withSizeLimit(p, near)
@@ -86,7 +86,7 @@ func (u atTrafficSearch) largest(guaranteed *Attempt) (largest *Attempt, verdict
 // withTodaysLimits returns the attempt in which each varied topic keeps its limit, or nil unless a comparison accepts that.
 func (u atTrafficSearch) withTodaysLimits(guaranteed *Attempt) (*Attempt, fit.Compared) {
 	p := u.problem
-	wanted := withSizeLimits(p.Topics, p.Varied, p.TodaysLimit)
+	wanted := withSizeLimits(p.Topics(), p.Varied(), p.TodaysLimit)
 	compared := u.comparer.Verdict(u.settingsFor(wanted))
 	a := u.attemptOf(compared.Disks, guaranteed, wanted, NoSizeLimit)
 	if a == nil || !u.judged(a, compared, wanted).Fits {
@@ -114,7 +114,7 @@ func (u atTrafficSearch) attemptOf(disks *fit.Cluster, guaranteed *Attempt, want
 	if len(placed.Brokers) != guaranteed.Brokers || !slices.EqualFunc(d.Topics, guaranteed.Topics.Topics, isSame) {
 		return nil
 	}
-	for _, i := range u.problem.Varied { // the setting must have reached each topic
+	for _, i := range u.problem.Varied() { // the setting must have reached each topic
 		_, has := cluster.LogOf(d, &d.Topics[i]).LocalRetention()
 		if _, limit := cluster.LogOf(wanted, &wanted.Topics[i]).LocalRetention(); has != limit {
 			return nil
@@ -132,7 +132,7 @@ func (u atTrafficSearch) attemptOf(disks *fit.Cluster, guaranteed *Attempt, want
 func (u atTrafficSearch) judged(a *Attempt, compared fit.Compared, wanted *cluster.Description) infer.LimitProbe {
 	probe := u.probeOf(a)
 	// A service may also keep some of the disk for itself.
-	probe.Fits = compared.Fits && (u.problem.Service.Offer == nil || probe.Used <= probe.Allowed) && !u.lagsFromEmpty(wanted)
+	probe.Fits = compared.Fits && (u.problem.Service().Offer == nil || probe.Used <= probe.Allowed) && !u.lagsFromEmpty(wanted)
 	return probe
 }
 
@@ -163,13 +163,13 @@ func (u atTrafficSearch) probeOf(a *Attempt) infer.LimitProbe {
 // disks that have grown already.
 func (u atTrafficSearch) lagsFromEmpty(d *cluster.Description) bool {
 	p := u.problem
-	if p.Template.Autoscaling == nil || !p.Scenario.IsNew() {
+	if p.Template().Autoscaling == nil || !p.Scenario().IsNew() {
 		return false
 	}
 	w, err := u.prober.simulateAny(d)
 	if err != nil {
 		return true
 	}
-	a, err := u.prober.try(d, w, u.prober.place(w, p.Brokers), false)
+	a, err := u.prober.try(d, w, u.prober.place(w, p.Brokers()), false)
 	return err != nil || a.Lag != nil
 }

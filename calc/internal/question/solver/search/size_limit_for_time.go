@@ -22,16 +22,16 @@ func (sizeLimitForTime) value(a *Attempt) int64 { return int64(a.SizeLimit) }
 
 func (u sizeLimitForTime) find() (*Attempt, error) {
 	p := u.problem
-	limits, horizon, err := u.prober.limitsThatKeepTime(p.Topics, p.Varied)
+	limits, horizon, err := u.prober.limitsThatKeepTime(p.Topics(), p.Varied())
 	if err != nil {
 		return nil, err
 	}
 	for i := range limits { // a partition also has the writes between two retention checks, and may have more today
-		if t := &p.Topics.Topics[i]; problem.SizeKey(p.Topics.TopicInput(t)) == "retention.bytes" {
-			limits[i] = max(limits[i], p.Units.UpAsSetting(fit.SmallestLimit(p.Scenario, p.Topics, t)))
+		if t := &p.Topics().Topics[i]; problem.SizeKey(p.Topics().TopicInput(t)) == "retention.bytes" {
+			limits[i] = max(limits[i], p.Units().UpAsSetting(fit.SmallestLimit(p.Scenario(), p.Topics(), t)))
 		}
 	}
-	topics := withSizeLimits(p.Topics, p.Varied, func(i int) units.Bytes { return limits[i] })
+	topics := withSizeLimits(p.Topics(), p.Varied(), func(i int) units.Bytes { return limits[i] })
 	topics.Horizon = horizon
 	limited := p.WithTopics(topics)
 	a, err := disk{limited, newProber(limited, u.prober.progress, u.prober.limits)}.find()
@@ -45,7 +45,7 @@ func (u sizeLimitForTime) find() (*Attempt, error) {
 
 // LimitsThatKeepTime returns the smallest size limits that keep the retention times of a problem's topics at some indexes, by index.
 func LimitsThatKeepTime(p *problem.Problem, meter *progress.Meter, indexes []int) (map[int]units.Bytes, error) {
-	limits, _, err := newProber(p, meter, Limits{}).limitsThatKeepTime(p.Topics, indexes)
+	limits, _, err := newProber(p, meter, Limits{}).limitsThatKeepTime(p.Topics(), indexes)
 	return limits, err
 }
 
@@ -68,7 +68,7 @@ func (pr *prober) limitsThatKeepTime(topics *cluster.Description, indexes []int)
 				written := partition.MostBytes(time)
 				// MostBytes includes one more batch, which must not round 100MB up to 101MB.
 				written -= written / 10_000
-				limits[i] = max(limits[i], pr.problem.Units.UpAsSetting(max(written, 1)))
+				limits[i] = max(limits[i], pr.problem.Units().UpAsSetting(max(written, 1)))
 			}
 			if log := cluster.LogOf(unlimited, &described); log.TieredCopy() && 0 <= log.RetentionBytes && log.RetentionBytes < limits[i] {
 				return nil, 0, &RemoteLimitTooLow{Topic: described.Name, Has: log.RetentionBytes, Needs: limits[i]}

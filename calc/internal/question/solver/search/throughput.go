@@ -40,7 +40,7 @@ func (u throughput) find() (*Attempt, error) {
 			return nil, err
 		}
 		if placed == nil { // the placement does not depend on the sizes, so all attempts share it
-			placed = u.prober.place(w, p.Brokers)
+			placed = u.prober.place(w, p.Brokers())
 		}
 		a, err := u.prober.try(d, w, placed, false)
 		a.Traffic = x
@@ -55,7 +55,7 @@ func (u throughput) find() (*Attempt, error) {
 	}
 	// A log without a retention time reaches its size limit at any throughput. If those limits do not fit, nothing does. The test proves
 	// nothing if some topic has a throughput (Others): it would count at its full size, which a lower factor shrinks.
-	if limits := p.UnknownRates.AtAnyThroughput(); limits != nil && !p.UnknownRates.Others {
+	if limits := p.UnknownRates().AtAnyThroughput(); limits != nil && !p.UnknownRates().Others {
 		if a, err := try(least, limits); err != nil || !a.Fits {
 			return a, err
 		}
@@ -85,7 +85,7 @@ func (u throughput) find() (*Attempt, error) {
 			}
 		}
 	}
-	if p.UnknownRates.Others && 0 < x && x < least {
+	if p.UnknownRates().Others && 0 < x && x < least {
 		// A factor below a thousandth is still an answer if something is written: 200 MB/s × 0.0005 is 100 kB/s. Without Others, x is a
 		// rate, and one below 1 B/s is no answer.
 		if a, err := probe(x); err == nil && a.Workload.Sizes.Writes(a.Brokers) > 0 {
@@ -119,7 +119,7 @@ func (u throughput) find() (*Attempt, error) {
 		}
 		x -= intmath.MulDivUp(x, min(step, 500), 1000)
 		// The busiest broker writes at least the average, which needs no simulation.
-		for writes := int64(a.Load().Rate); p.Service.Throttles(units.ByteRate(intmath.MulDiv(writes, x, a.Traffic))); {
+		for writes := int64(a.Load().Rate); p.Service().Throttles(units.ByteRate(intmath.MulDiv(writes, x, a.Traffic))); {
 			x, byThrottling = x-intmath.MulDivUp(x, 1, 1000), true
 		}
 	}
@@ -191,10 +191,10 @@ func (u throughput) searchedBytes(a *Attempt) units.Bytes {
 // is no limit in that range, or if it allows nothing in it.
 func (u throughput) highestUploaded(least, most int64) (x int64, found bool) {
 	p := u.problem
-	if !cluster.HasUploadQuota(p.Topics) {
+	if !cluster.HasUploadQuota(p.Topics()) {
 		return 0, false
 	}
-	on := p.BrokersOf(p.Brokers)
+	on := p.BrokersOf(p.Brokers())
 	fallsBehind := func(x int64) bool { return p.Backlog(u.topicsWith(x), on) != nil }
 	// The search goes upwards, because a throughput that is too high to be simulated shows no backlog.
 	over := least
@@ -222,7 +222,7 @@ func (u throughput) highestUploaded(least, most int64) (x int64, found bool) {
 
 // bounds returns the values of [Attempt.Traffic] that are searched: a factor from a thousandth to a million, or else bytes per day.
 func (u throughput) bounds() (guess, least, most int64) {
-	if u.problem.UnknownRates.Others {
+	if u.problem.UnknownRates().Others {
 		return FactorOne, FactorOne / 1000, 1_000_000 * FactorOne
 	}
 	const bytePerSecond = 86_400
@@ -231,8 +231,8 @@ func (u throughput) bounds() (guess, least, most int64) {
 
 // round rounds down to the digits that the headline shows.
 func (u throughput) round(x int64) int64 {
-	if !u.problem.UnknownRates.Others {
-		return int64(measured.PerDay(x).Down(u.problem.Units))
+	if !u.problem.UnknownRates().Others {
+		return int64(measured.PerDay(x).Down(u.problem.Units()))
 	}
 	return int64(format.Decimal.Down(units.Bytes(x))) // x is a factor, which is rounded to as many digits as a size
 }
@@ -242,20 +242,20 @@ func (u throughput) round(x int64) int64 {
 // of each topic in bytes per day.
 func (u throughput) topicsWith(x int64) *cluster.Description {
 	p := u.problem
-	if p.UnknownRates.Others {
+	if p.UnknownRates().Others {
 		return u.withFactor(x)
 	}
-	return cluster.WithThroughput(p.Topics, p.UnknownRates.Scalable(), measured.PerDay(x))
+	return cluster.WithThroughput(p.Topics(), p.UnknownRates().Scalable(), measured.PerDay(x))
 }
 
 // withFactor multiplies the throughputs that are solved for.
 func (u throughput) withFactor(x int64) *cluster.Description {
-	scaled := cluster.WithFactor(u.problem.Topics, x, FactorOne)
+	scaled := cluster.WithFactor(u.problem.Topics(), x, FactorOne)
 	if !u.problem.ScalesSome() {
 		return scaled
 	}
 	rates := slices.DeleteFunc(scaled.Settings, func(p conf.Edit) bool { return !keyset.OwnRates.Has(p.Key) })
-	some := *u.problem.Topics
+	some := *u.problem.Topics()
 	some.Topics = slices.Clone(some.Topics)
 	for i, own := range scaled.Topics {
 		if u.problem.IsScaled(&own) {
