@@ -258,7 +258,7 @@ func (de *describer) addAssumptions(r *Solution, a *search.Attempt) {
 	r.Assumed = append(r.Assumed, cluster.MergeAssumptions(cluster.CountAssumptions(a.Topics), w.Assumed)...)
 	// An empty Value says that a topic has no throughput. A size limit is solved without one, and so is the storage that a service
 	// reserves by the size limits. It is no assumption then.
-	if de.problem.Target() == SizeLimit || de.problem.OrdersReservation() {
+	if de.problem.CountsAtSolvedLimit() || de.problem.OrdersReservation() {
 		r.Assumed = slices.DeleteFunc(r.Assumed, func(a core.Assumption) bool { return a.Key == "topic.produce" && a.Value == "" })
 	}
 	assumed := de.problem.Adjustments().Assumed

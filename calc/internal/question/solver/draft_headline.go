@@ -108,12 +108,12 @@ func (dr *drafter) decidingAssumptions(w *search.Workload, c *clusterSum) (setti
 		case "replication.factor": // Kafka's default is 1, and the usual 3 needs three times the space
 			decides = a.Value == "1" && !p.LimitsByTime() && !p.OrdersNothing()
 		case "brokers": // the limit is a share of all disks together
-			decides = p.Target() == SizeLimit && !p.LimitsByTime() && p.Service().PerBroker()
+			decides = p.LimitsBySpace() && p.Service().PerBroker()
 		case "retention.ms": // only if no topic has a retention setting
 			decides = p.Adjustments().DefaultRetention
 		case "partitions": // a topic that is created from its file gets num.partitions
 			fromFile := a.Value != "1" && p.Input().HasFiles
-			decides = p.Target() == SizeLimit || p.SolvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
+			decides = p.CountsAtSolvedLimit() || p.SolvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
 		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
 			decides = p.AssumesWrites() && a.Value != ""
 		case "record.value": // it multiplies a throughput in records per second

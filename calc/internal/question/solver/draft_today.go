@@ -37,41 +37,12 @@ func (dr *drafter) addTodaysDisks(d *brief.Draft) {
 	}
 }
 
-// addFromToday names the time of disk.growth that an attempt includes, and a much smaller disk that is enough without today's records.
-func (dr *drafter) addFromToday(d *brief.Draft, a *search.Attempt) {
-	p := dr.problem
+// addIncludedGrowth names the time of disk.growth that an attempt includes.
+func addIncludedGrowth(d *brief.Draft, a *search.Attempt) {
 	growth := a.Trend()
 	d.UsesGrowth = growth.Time > 0
 	if growth.Grows() && a.Fits { // otherwise the cause has it
 		d.Add(brief.Entry{Rank: brief.Risk, Clause: brief.IncludesGrowth(growth.Time)})
-	}
-	if !p.DiskIsOpen() || a.Way == nil || !a.Overshoots || !a.Fits || a.Workload.Growing() || !p.Service().PerBroker() {
-		return
-	}
-	e := usage.Evaluate(a.Workload.Sizes.Settled(), a.Placement)
-	worst, err := e.WorstFuture(growth, p.Survive())
-	later := a.OnDiskFor(e.WithMargin(worst.Peak().Fullest))
-	if err != nil || later.Disk > a.Disk-a.Disk/5 {
-		return
-	}
-	topics := cluster.DeltaOf(a.Topics).Topics()
-	enough := brief.EnoughLater{Disk: dr.words.diskText(later.Disk), Uploaded: slices.ContainsFunc(topics, cluster.TopicChange.StartsTiering)}
-	enough.OfLoad = cluster.DeltaOf(a.Topics).LoadEnds > 0
-	if !slices.ContainsFunc(topics, cluster.TopicChange.HasAssumedPace) {
-		enough.After = a.Way.SettlesAt()
-	}
-	d.Add(brief.Entry{Rank: brief.Risk, Says: enough})
-}
-
-// addBrokersAfterUploads names the fewer brokers that a change to tiered storage needs later. The solved count must still hold today's records.
-func (dr *drafter) addBrokersAfterUploads(d *brief.Draft, a *search.Attempt) {
-	delta := cluster.DeltaOf(a.Topics)
-	if !dr.problem.BrokersAreOpen() || !a.Fits || delta == nil || !slices.ContainsFunc(delta.Topics(), cluster.TopicChange.StartsTiering) {
-		return
-	}
-	fewer, err := search.Solve(dr.problem, dr.progress, search.Limits{OnlySettled: true})
-	if err == nil && fewer.Fits && fewer.Brokers < a.Brokers {
-		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.BrokersAfterUploads(fewer.Brokers)})
 	}
 }
 

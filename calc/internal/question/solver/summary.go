@@ -162,10 +162,10 @@ func (de *describer) explainThroughputs(r *Solution, a *search.Attempt) {
 	}
 	say(de.upperEndText(a))
 	say(cluster.MismatchText(p.Topics(), p.Units()))
-	if p.Target() != SizeLimit { // the headline of that question says that partitions count at their limits
+	if !p.CountsAtSolvedLimit() {
 		say(unknownRates.LimitText())
 	}
-	if p.Target() != SizeLimit && r.Fits && unknownRates.AllAtLimits() {
+	if !p.CountsAtSolvedLimit() && r.Fits && unknownRates.AllAtLimits() {
 		// The last finding is LimitText, which is never empty if all topics are at their limits. It says that the limit is per
 		// partition, and that writes come on top. The sum on the first screen shows the former, so the finding is shortened to the
 		// latter. r.Sentence keeps the whole text, because it is also read without the sum. So does the finding if nothing fits.
@@ -194,7 +194,7 @@ func (de *describer) explainThroughputs(r *Solution, a *search.Attempt) {
 		r.headline.value.AtLeast = true
 	case len(open) > 0:
 		r.headline.only = append(r.headline.only, brief.IfNoGrowth{Count: len(open), Names: cluster.TopicList(open)})
-	case unknownRates.Limited != nil && !unknownRates.Others && p.Target() != SizeLimit:
+	case unknownRates.Limited != nil && !unknownRates.Others && !p.CountsAtSolvedLimit():
 		// No topic has a throughput, so the value is for partitions at their size limits. A solved size limit says that by itself.
 		r.headline.value.AtLimits = true
 	}

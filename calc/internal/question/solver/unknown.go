@@ -15,6 +15,8 @@ type unknown interface {
 	settings(*search.Attempt) conf.Edits
 	// state sets the value of the headline, and adds the conditions under which it holds.
 	state(*describer, *Solution, *search.Attempt)
+	// addFindings adds the entries of a first screen that only this target has.
+	addFindings(*drafter, *brief.Draft)
 
 	// The others are for the closest attempt, if nothing fits.
 

@@ -42,6 +42,25 @@ func (solvedBrokers) state(_ *describer, r *Solution, a *search.Attempt) {
 	r.headline.value = brief.Solved{Sought: brief.BrokerCount, Count: a.Brokers}
 }
 
+func (solvedBrokers) addFindings(dr *drafter, d *brief.Draft) {
+	addBrokersAfterUploads(dr, d)
+	d.Footnote = luckNote(dr.attempt)
+	d.Say(brief.Detail, brief.OnlyDiskSized) // a broker count can be mistaken for a full sizing, which also covers the network and the CPU
+}
+
+// addBrokersAfterUploads names the fewer brokers that a change to tiered storage needs later. The solved count must still hold today's records.
+func addBrokersAfterUploads(dr *drafter, d *brief.Draft) {
+	a := dr.leading()
+	delta := cluster.DeltaOf(a.Topics)
+	if !a.Fits || delta == nil || !slices.ContainsFunc(delta.Topics(), cluster.TopicChange.StartsTiering) {
+		return
+	}
+	fewer, err := search.Solve(dr.problem, dr.progress, search.Limits{OnlySettled: true})
+	if err == nil && fewer.Fits && fewer.Brokers < a.Brokers {
+		d.Add(brief.Entry{Rank: brief.Risk, Says: brief.BrokersAfterUploads(fewer.Brokers)})
+	}
+}
+
 func (solvedBrokers) sought() brief.Sought { return brief.BrokerCount }
 
 func (solvedBrokers) withdraw(r *Result) { r.Brokers = nil }

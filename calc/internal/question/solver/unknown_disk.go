@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -44,6 +45,27 @@ func (u solvedDisk) state(_ *describer, r *Solution, a *search.Attempt) {
 	}
 }
 
+// addFindings names a much smaller disk that is enough without today's records.
+func (u solvedDisk) addFindings(dr *drafter, d *brief.Draft) {
+	p, a := u.problem, dr.leading()
+	if a.Way == nil || !a.Overshoots || !a.Fits || a.Workload.Growing() || !p.Service().PerBroker() {
+		return
+	}
+	e := usage.Evaluate(a.Workload.Sizes.Settled(), a.Placement)
+	worst, err := e.WorstFuture(a.Trend(), p.Survive())
+	later := a.OnDiskFor(e.WithMargin(worst.Peak().Fullest))
+	if err != nil || later.Disk > a.Disk-a.Disk/5 {
+		return
+	}
+	topics := cluster.DeltaOf(a.Topics).Topics()
+	enough := brief.EnoughLater{Disk: u.words.diskText(later.Disk), Uploaded: slices.ContainsFunc(topics, cluster.TopicChange.StartsTiering)}
+	enough.OfLoad = cluster.DeltaOf(a.Topics).LoadEnds > 0
+	if !slices.ContainsFunc(topics, cluster.TopicChange.HasAssumedPace) {
+		enough.After = a.Way.SettlesAt()
+	}
+	d.Add(brief.Entry{Rank: brief.Risk, Says: enough})
+}
+
 func (solvedDisk) sought() brief.Sought { return brief.DiskPerBroker }
 
 func (solvedDisk) withdraw(r *Result) { r.DiskBytes = nil }
@@ -54,11 +76,11 @@ func (u solvedDisk) explainMisfit(r *Solution, a *search.Attempt, _ shortfall) {
 	if replica, allowed := unsharedReplica(a), u.problem.UsageLimit(service.Limits.MaxDisk); replica > allowed {
 		r.problem("partitions", "one replica needs %s, and the largest disk on %s allows %s; more brokers alone do not help, because a replica is "+
 			"stored on one disk; add partitions and brokers, or shorten %s",
-			u.words.size(replica), service.Offer.Name, u.words.size(allowed), u.retentionOnDisk())
+			u.words.size(replica), service.Offer.Name, u.words.size(allowed), retentionOnDisk(u.problem))
 		return
 	}
 	r.problem("brokers", "each broker needs %s, and the maximum on %s is %s; add brokers or shorten %s",
-		u.figure(a), service.Offer.Name, u.words.diskText(service.Limits.MaxDisk), u.retentionOnDisk())
+		u.figure(a), service.Offer.Name, u.words.diskText(service.Limits.MaxDisk), retentionOnDisk(u.problem))
 }
 
 func (solvedDisk) cures() []cure { return []cure{(*adviser).moreBrokers, (*adviser).shorterRetention} }
@@ -76,8 +98,7 @@ func unsharedReplica(a *search.Attempt) units.Bytes {
 }
 
 // retentionOnDisk names the retention that frees the brokers' disks. That of a tiered topic is the local one.
-func (u solvedDisk) retentionOnDisk() string {
-	p := u.problem
+func retentionOnDisk(p *problem.Problem) string {
 	isTiered := func(t cluster.Topic) bool {
 		return problem.RetentionKey(p.Topics().TopicInput(&t)) == "local.retention.ms"
 	}

@@ -129,6 +129,8 @@ func (u solvedRetention) cappedTopics(a *search.Attempt) (names []string) {
 	return names
 }
 
+func (solvedRetention) addFindings(*drafter, *brief.Draft) {}
+
 func (solvedRetention) sought() brief.Sought { return brief.Retention }
 
 func (solvedRetention) withdraw(r *Result) { r.RetentionMs = nil }

@@ -131,6 +131,8 @@ func (u solvedSizeLimit) thresholdOf(limit units.Bytes, basis brief.Text) string
 	return brief.Words{Units: u.problem.Units()}.Sentences(brief.Threshold{Limit: limit}, basis)
 }
 
+func (solvedSizeLimit) addFindings(*drafter, *brief.Draft) {}
+
 func (solvedSizeLimit) sought() brief.Sought { return brief.SizeLimit }
 
 // withdraw has nothing to do, because only [solvedSizeLimit.state] sets the figure.
@@ -200,11 +202,12 @@ func assumesEvenWrites(a *search.Attempt) bool {
 func keptBySize(a *search.Attempt) brief.Keeps {
 	shortest := brief.Keeps{Time: units.Never}
 	var solved map[int]infer.Limited
-	if a.Problem.Target() == SizeLimit {
+	isAnswer := a.Problem.CountsAtSolvedLimit()
+	if isAnswer {
 		solved = a.LimitedTopics()
 	}
 	for i, t := range a.Workload.Topics {
-		if _, isSolved := solved[i]; a.Problem.Target() == SizeLimit && !isSolved {
+		if _, isSolved := solved[i]; isAnswer && !isSolved {
 			continue
 		}
 		for _, k := range slices.Compact(slices.Clone(t.Profiles)) {
@@ -213,7 +216,7 @@ func keptBySize(a *search.Attempt) brief.Keeps {
 			if ms, size := log.LocalRetention(); log.Delete && size >= 0 && p.Rate > 0 {
 				kept := search.KeptBy(size, p)
 				// Without a retention time (ms < 0), the size limit always decides. One that cuts a time short counts only if it is the answer.
-				sizeDecides := ms < 0 || (kept < ms && a.Problem.Target() == SizeLimit)
+				sizeDecides := ms < 0 || (kept < ms && isAnswer)
 				if sizeDecides && kept < shortest.Time {
 					shortest = brief.Keeps{Time: kept, Topic: textfmt.Clip(t.Name, longestTopicName), IsLocal: log.TieredCopy()}
 				}

@@ -199,6 +199,8 @@ func (u solvedThroughput) inOtherTerms(a *search.Attempt, rate measured.PerDay) 
 	return nil
 }
 
+func (solvedThroughput) addFindings(*drafter, *brief.Draft) {}
+
 func (solvedThroughput) sought() brief.Sought { return brief.Throughput }
 
 // withdraw has nothing to do, because only [solvedThroughput.state] sets the figure.

@@ -259,9 +259,9 @@ func (po poser) simplifyTopics() {
 	d.Changes = steps
 	// Topics with a measured size exist already, and Kafka does not move their replicas to a solved number of brokers by itself.
 	p.adjustments.Reassigns = dropped || (p.BrokersAreOpen() && cluster.Sizes(d) != nil)
-	if p.target == SizeLimit || (p.target == Throughput && !p.unknownRates.Others) {
-		// An assumed partition count spreads a topic over all disks only if the topic has a load. Here the load is the answer (no topic
-		// has a throughput unless Others is set), so the topics are spread without one.
+	if p.CountsAtSolvedLimit() || p.solvesUnknownRates() {
+		// An assumed partition count spreads a topic over all disks only if the topic has a load. Here the load is the answer, so the
+		// topics are spread without one.
 		cluster.AwaitLoad(d)
 	}
 	brokers := p.brokers

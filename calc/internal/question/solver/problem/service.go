@@ -157,7 +157,7 @@ func (p *Problem) SolvesThroughLimits() bool {
 
 // LimitsReservation reports whether the size limit must fit a service's reserved storage, and not a disk.
 func (p *Problem) LimitsReservation() bool {
-	return p.target == SizeLimit && p.service.Limits.Scope == provider.ReservedStorage && !p.LimitsByTime() || p.SolvesThroughLimits()
+	return p.LimitsBySpace() && p.service.Limits.Scope == provider.ReservedStorage || p.SolvesThroughLimits()
 }
 
 // LeavesRetentionOpen reports whether the input has the storage and a throughput, but no retention time. Only the service's defaults then

@@ -70,7 +70,7 @@ func (po poser) applyTarget(topics topicStates) error {
 	}
 	// Nothing but the default retention time then decides how much the topics store.
 	p.adjustments.DefaultRetention = !topics.limited && !p.inferred() && !p.target.IsTopicLimit()
-	err := errors.Join(po.checkStorage(), po.checkHardware(Brokers, p.brokers > 0), po.chooseSolvedTopics(topics))
+	err := errors.Join(po.checkStorage(), po.checkHardware("brokers", p.brokers > 0), po.chooseSolvedTopics(topics))
 	po.countVariedApart()
 	return err
 }
@@ -140,20 +140,20 @@ func (po poser) checkStorage() error {
 	if p.SolvesThroughLimits() {
 		return po.checkHardware("storage", p.service.Option("storage") != "")
 	}
-	return po.checkHardware(Disk, p.disk > 0 || p.target == SizeLimit) // without a disk, a size limit follows from the retention time
+	return po.checkHardware("disk", p.disk > 0 || p.target == SizeLimit) // without a disk, a size limit follows from the retention time
 }
 
 // hardwareExamples has the setting that the error about a missing value suggests.
-var hardwareExamples = map[Target]string{Disk: "disk=4TB", Brokers: "brokers=3", "storage": "storage=2TB"}
+var hardwareExamples = map[string]string{"disk": "disk=4TB", "brokers": "brokers=3", "storage": "storage=2TB"}
 
 // checkHardware requires the disk or the brokers to be known if it is not the target, and not to be typed if it is.
-func (po poser) checkHardware(value Target, known bool) error {
+func (po poser) checkHardware(key string, known bool) error {
 	p := po.problem
-	key := string(value)
+	isSolved := p.target == Target(key)
 	switch {
-	case p.target != value && !known:
-		return scenario.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[value])
-	case p.target != value, p.question.IgnoreSolved:
+	case !isSolved && !known:
+		return scenario.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[key])
+	case !isSolved, p.question.IgnoreSolved:
 		return nil
 	case p.input.Typed.Has(key):
 		return scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key)

@@ -18,13 +18,13 @@ import (
 
 // checkThroughput requires a throughput, a measured size or a size limit for every topic whose throughput is not solved for.
 func (p *Problem) checkThroughput() error {
-	if p.target == SizeLimit && cluster.HasDivisible(p.topics) {
+	if p.CountsAtSolvedLimit() && cluster.HasDivisible(p.topics) {
 		return scenario.InputError("partitions", "retention.bytes applies per partition; set partitions to the number that disk.used is for")
 	}
-	if p.target == SizeLimit { // the solved limit bounds the topics at any throughput
+	if p.CountsAtSolvedLimit() {
 		return nil
 	}
-	solved := p.target == Throughput && !p.unknownRates.Others // the throughput of the topics without one is the answer
+	solved := p.solvesUnknownRates()
 	scalable := p.unknownRates.Scalable()
 	const mostProblems = 10
 	var errs []error

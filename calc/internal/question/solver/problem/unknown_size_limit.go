@@ -68,7 +68,7 @@ func (po poser) chooseTimed() error {
 // countVariedApart counts the topics whose size limit is solved for at that limit, even if disk.used includes what they store today.
 func (po poser) countVariedApart() {
 	p := po.problem
-	if p.target != SizeLimit {
+	if !p.CountsAtSolvedLimit() {
 		return
 	}
 	for _, i := range p.varied {
@@ -88,3 +88,10 @@ func (p *Problem) TodaysLimit(topic int) units.Bytes {
 	_, size := cluster.CurrentLog(p.topics, &p.topics.Topics[topic]).LocalRetention()
 	return size
 }
+
+// LimitsBySpace reports whether the answer is the largest size limit that fits a disk or a storage.
+func (p *Problem) LimitsBySpace() bool { return p.target == SizeLimit && !p.LimitsByTime() }
+
+// CountsAtSolvedLimit reports whether every varied partition counts at the solved size limit. The answer then needs no throughput, and
+// its headline says that itself.
+func (p *Problem) CountsAtSolvedLimit() bool { return p.target == SizeLimit }

@@ -33,3 +33,6 @@ func (p *Problem) IsScaled(t *cluster.Topic) bool {
 func (p *Problem) SolvesThroughputUnasked() bool {
 	return p.target == Throughput && p.question.For == ""
 }
+
+// solvesUnknownRates reports whether no topic has a throughput, so that the answer is a rate, and not a factor.
+func (p *Problem) solvesUnknownRates() bool { return p.target == Throughput && !p.unknownRates.Others }

@@ -132,7 +132,7 @@ func (p *Problem) mayVary(t *cluster.Topic) bool {
 		return p.Written(t)
 	}
 	deletes := RetentionKey(p.topics.TopicInput(t)) != "" && !estimate.IsRepartition(t.Name)
-	return deletes && !p.IsSpared(t) && (p.Written(t) || p.target == SizeLimit)
+	return deletes && !p.IsSpared(t) && (p.Written(t) || p.CountsAtSolvedLimit())
 }
 
 // MayCut is [effect.MayCut] for one of the problem's topics.
