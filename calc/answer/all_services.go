@@ -166,8 +166,8 @@ func (j *job) judgeRunningRows(rows []provider.Row, ask pass) (usesGrowth bool) 
 		if own.hasFutureOn(a.Instance.Request.Service) {
 			a.leadWithDisks(ifBeyondRules(ask(own.runningOn(v.Service), Cluster{}.withoutDetails())))
 		}
-		usesGrowth = usesGrowth || a.service.UsesGrowth
-		if decides := provider.Decide(a.verdicts); readsAnew || decides.Breach() {
+		usesGrowth = usesGrowth || a.ofService().rules.UsesGrowth
+		if decides := provider.Decide(a.ofService().verdicts); readsAnew || decides.Breach() {
 			*v = decides
 		}
 	}

@@ -40,19 +40,19 @@ func (c change) fit(q Cluster) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return c.complete(q, checked), nil
+	return checked.complete(), nil
 }
 
 // complete gives a comparison its other reading, its course, its fixes and its first screen.
-func (c change) complete(q Cluster, checked *doubted) *Answer {
-	a := checked.a
+func (both *comparison) complete() *Answer {
+	c, q, a := both.change, both.question, both.changed.a
 	a.amend(func(d *brief.Draft) {
-		c.addOtherReading(d, a, q.Seeds)
+		c.addOtherReading(d, both.disks(), q.Seeds)
 		editOrigin(d, func(o *origin) { o.change = &change{ctx: c.ctx, before: c.before, after: c.after} })
 	})
-	a.drawOver(c.course(a.disks, q.Seeds))
+	a.drawOver(c.course(both.disks(), q.Seeds))
 	q.advise(a)
-	return checked.ranked(q.rank)
+	return both.changed.ranked(q.rank)
 }
 
 // verdict answers the comparison for a caller that shows none of it. It has no other reading, no course and no fixes.
@@ -62,7 +62,7 @@ func (c change) verdict(seeds int) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return checked.ranked(q.rank), nil
+	return checked.changed.ranked(q.rank), nil
 }
 
 // disks returns only the disks of the comparison.
@@ -71,7 +71,7 @@ func (c change) disks(q Cluster) (*fit.Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	return checked.a.disks, nil
+	return checked.disks(), nil
 }
 
 // course returns a function that follows both sides over time.
@@ -88,11 +88,11 @@ func (c change) withoutChange(changed *fit.Cluster, size units.Bytes, seeds int)
 	}
 	return scenario.Remember(changed.Disks.Scenario.IdentityOfUnchanged().With("curve", size, seeds), func() (*fit.Curve, bool) {
 		same := &job{c.ctx, &Scenario{in: changed.Disks.Scenario.Unchanged(), progress: c.after.progress}}
-		unchanged, err := Cluster{Seeds: seeds}.withoutDetails().judge(same)
+		unchanged, err := Cluster{Seeds: seeds}.withoutDetails().disks(same)
 		if err != nil {
 			return nil, false
 		}
-		return unchanged.disks.CurveOn(size), same.alive()
+		return unchanged.CurveOn(size), same.alive()
 	})
 }
 

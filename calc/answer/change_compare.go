@@ -15,8 +15,19 @@ import (
 
 // This file is the pass compare, for all topics.
 
+// comparison is a change whose two sides have been judged.
+type comparison struct {
+	change   change
+	question Cluster
+	today    *Answer  // only forecast; nobody is shown its own verdict
+	changed  *doubted // its answer becomes that of the comparison
+}
+
+// disks returns the changed disks, whose Baseline is today's.
+func (both *comparison) disks() *fit.Cluster { return both.changed.a.ofCluster().disks }
+
 // compare checks the changed cluster, and sets today's disks beside it.
-func (c change) compare(q Cluster) (*doubted, error) {
+func (c change) compare(q Cluster) (*comparison, error) {
 	baseline, changed := compared(c.ctx, c.before, c.after, false)
 	if leaving := changed.in.Input.NamedRemovals(); leaving != nil {
 		baseline = baseline.edited(func(in *scenario.Input) { in.Leaving = leaving })
@@ -33,26 +44,32 @@ func (c change) compare(q Cluster) (*doubted, error) {
 	if err != nil {
 		return nil, err
 	}
-	a := after.a
+	disks := after.a.ofCluster().disks
 	if restore != nil {
-		a.disks.ReuseRestore(*restore)
+		disks.ReuseRestore(*restore)
 	}
-	before = baseline.asLongAs(c.ctx, before, a.disks)
-	for _, warning := range before.Warnings {
+	both := &comparison{change: c, question: q, today: baseline.asLongAs(c.ctx, before, disks), changed: after}
+	both.addToday(baseline.in, changed.in)
+	return both, nil
+}
+
+// addToday gives the changed side the warnings, the disks and the unused keys of today's. baseline and changed are the input of both.
+func (both *comparison) addToday(baseline, changed *scenario.Scenario) {
+	a, r := both.changed.a, both.changed.a.ofCluster()
+	for _, warning := range both.today.Warnings {
 		if !slices.Contains(a.Warnings, warning) {
 			a.Warnings = append(slices.Clip(a.Warnings), warning)
 		}
 	}
-	a.disks.Baseline, a.disks.ListsDisks = before.disks, c.isPlanOfFiles
+	r.disks.Baseline, r.disks.ListsDisks = both.today.ofCluster().disks, both.change.isPlanOfFiles
 	a.amend(func(d *brief.Draft) {
-		a.disks.AddBaseline(d)
-		a.addUnemptied(d)
-		for _, kept := range changed.in.KeptPools(baseline.in) { // the change may have been meant to replace them
+		r.disks.AddBaseline(d)
+		r.addUnemptied(d)
+		for _, kept := range changed.KeptPools(baseline) { // the change may have been meant to replace them
 			d.Say(brief.Doubt, format.Sentence(kept))
 		}
-		d.Unused = unusedOnBothSides(d.Unused, baseline.in, func() []string { return before.draft().Unused })
+		d.Unused = unusedOnBothSides(d.Unused, baseline, func() []string { return both.today.draft().Unused })
 	})
-	return after, nil
 }
 
 // judgeToday forecasts today's side of a comparison. Both sides are at the mean traffic, so the upper end is only noted.
@@ -61,7 +78,7 @@ func (s *Scenario) judgeToday(ctx context.Context) (*Answer, error) {
 	j, a, err := q.forecast(&job{ctx, s.forBaseline()})
 	if err == nil && hasRange(j.observed()) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
 		if upper, _ := j.askIfFull(q, *a.Fullest); upper != nil && !(upper.Status == Fails && j.scenario.in.Input.IsCompared()) {
-			a.disks.AtUpperEnd = upper.disks
+			a.ofCluster().disks.AtUpperEnd = upper.ofCluster().disks
 		}
 	}
 	return a, cmp.Or(ctx.Err(), err)
@@ -70,7 +87,7 @@ func (s *Scenario) judgeToday(ctx context.Context) (*Answer, error) {
 // asLongAs returns today's side for the horizon of the changed one, if each has ended when its own disks are full.
 func (s *Scenario) asLongAs(ctx context.Context, before *Answer, changed *fit.Cluster) *Answer {
 	horizon, grows := changed.GrowsAfter()
-	if own, growsToo := before.disks.GrowsAfter(); !grows || !growsToo || own == horizon {
+	if own, growsToo := before.ofCluster().disks.GrowsAfter(); !grows || !growsToo || own == horizon {
 		return before
 	}
 	again, err := s.edited(func(in *scenario.Input) {
@@ -79,7 +96,7 @@ func (s *Scenario) asLongAs(ctx context.Context, before *Answer, changed *fit.Cl
 	if err != nil {
 		return before
 	}
-	again.disks.Disks.Scenario = s.in // the horizon is no setting of the user
+	again.ofCluster().disks.Disks.Scenario = s.in // the horizon is no setting of the user
 	return again
 }
 
@@ -103,7 +120,7 @@ func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, before *Answe
 	if !s.in.Input.RestoresByItself() {
 		return s, nil, nil
 	}
-	r := fit.RestoreOf(j.scenario.in, c, before.disks, Cluster{Seeds: q.Seeds}.withFix(j), j.alive)
+	r := fit.RestoreOf(j.scenario.in, c, before.ofCluster().disks, Cluster{Seeds: q.Seeds}.withFix(j), j.alive)
 	if r != nil && r.Safe > 0 {
 		s = s.edited(func(in *scenario.Input) { in.RestoreAfter(r.Safe - r.CutAt) })
 	}
@@ -118,9 +135,9 @@ func (s *Scenario) forBaseline() *Scenario {
 }
 
 // addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.
-func (a *Answer) addUnemptied(d *brief.Draft) {
-	if changed := a.disks.Disks.Scenario; changed.Input.NamedRemovals() != nil {
-		a.rolloutGuide().AddUnemptied(d, changed.ReassignmentFrom(a.disks.Baseline.Disks.Scenario).GrowsDisks)
+func (r *clusterResult) addUnemptied(d *brief.Draft) {
+	if changed := r.disks.Disks.Scenario; changed.Input.NamedRemovals() != nil {
+		r.rolloutGuide().AddUnemptied(d, changed.ReassignmentFrom(r.disks.Baseline.Disks.Scenario).GrowsDisks)
 	}
 }
 

@@ -41,7 +41,7 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 
 // shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
 func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
-	factor := a.factor
+	factor := a.ofSize().solution.Factor
 	hasOwnRates := c.after.in.Input.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
 	if factor == nil || len(solved) < 2 || q.Topic != "" || q.Leading || hasOwnRates || c.after.in.Input.HasRows {
 		return solved
@@ -73,21 +73,21 @@ func (c change) solve(q Size) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	solved := checked.a
+	solved, disks := checked.changed.a, checked.disks()
 	// The search places all replicas anew, but the comparison moves today's, which can leave a disk fuller.
 	const mostRepeats = 4
-	if q.For == solver.Brokers && solved.disks.ExceedsLimit() && c.repeats < mostRepeats {
+	if q.For == solver.Brokers && disks.ExceedsLimit() && c.repeats < mostRepeats {
 		c.repeats++
-		c.after = c.after.edited(func(in *scenario.Input) { in.LeastBrokers = len(solved.disks.Disks.Cluster.Brokers) + 1 })
+		c.after = c.after.edited(func(in *scenario.Input) { in.LeastBrokers = len(disks.Disks.Cluster.Brokers) + 1 })
 		return c.solve(q)
 	}
-	a.drawOver(c.course(solved.disks, q.Seeds))
-	a.solved = solved.disks
+	a.drawOver(c.course(disks, q.Seeds))
+	a.ofSize().asChange = disks
 	a.amend(func(d *brief.Draft) {
-		solved.disks.AddToSolution(d)
-		solved.addUnemptied(d)
-		c.addOtherReading(d, solved, q.Seeds)
-		d.Appendix.Without = solved.disks.WithoutChange()
+		disks.AddToSolution(d)
+		solved.ofCluster().addUnemptied(d)
+		c.addOtherReading(d, disks, q.Seeds)
+		d.Appendix.Without = disks.WithoutChange()
 		addDisksToAppendix(d, func() *Answer { return solved })
 		editOrigin(d, func(o *origin) { o.change = &solution })
 	})

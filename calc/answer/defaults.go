@@ -22,7 +22,7 @@ func (a *Answer) addDefaults(d *brief.Draft, s *scenario.Scenario, o scenario.Om
 	case o.Selected >= 0 || len(o.Description.Topics) == 1:
 		topic = o.Description.Topics[max(o.Selected, 0)]
 		partitions, replication = cluster.Specified(&topic)
-	case len(o.Description.Topics) == 0 && a.solution != nil && len(a.solution.Topics) == 1:
+	case len(o.Description.Topics) == 0 && a.isSize() && len(a.ofSize().solution.Topics) == 1:
 		// For "--for retention.bytes disk=2TB", the solver adds a topic with the common settings, and lists its counts itself.
 	default:
 		return

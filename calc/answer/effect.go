@@ -21,9 +21,10 @@ func EffectOf(before, after *core.Answer) Effect {
 // Effect returns the effect of the change of a [Compare], as its brief judges it. Unlike [EffectOf], it knows that a size limit which
 // the throughput never reaches, and a safe retention of the remote log metadata, lose no data. It is empty for other questions.
 func (a *Answer) Effect() Effect {
-	if a.judged == nil {
+	topic, isTopic := a.topic()
+	if !isTopic {
 		return Effect{}
 	}
-	change := a.judged.Change()
+	change := topic.judged.Change()
 	return Effect{Caution: change.Caution(), LosesData: change.Loss == effect.Retained}
 }

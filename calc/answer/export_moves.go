@@ -131,20 +131,21 @@ func (m Moves) Instructions() string {
 
 // suggestedMoves returns the moves that even out the log directories of each broker.
 func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err error) {
-	if a == nil || a.disks == nil {
+	if a == nil || !a.isCluster() {
 		if a, err = Ask(ctx, s.forSelected(), Cluster{}); err != nil {
 			return Moves{}, err
 		}
 	}
+	r := a.ofCluster()
 	refused := func(reason string) (Moves, error) {
 		return movesOf(rollout.Reassignment{Warnings: []string{reason}, Incomplete: true}), nil
 	}
 	if !s.in.HasBrokerDisks() {
 		return refused(rollout.PlacedByService(s.in.Offer().Name))
-	} else if d := a.disks.Description(); cluster.Reassigns(d) || cluster.ChangesReplication(d) {
+	} else if d := r.disks.Description(); cluster.Reassigns(d) || cluster.ChangesReplication(d) {
 		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
 	}
-	o := rollout.Suggested(a.logDirs, s.Inventory(), a.disks.FullAt())
+	o := rollout.Suggested(r.logDirs, s.Inventory(), r.disks.FullAt())
 	o.Warnings = append(o.Warnings, a.Warnings...)
 	if o.File != "" && s.changesConfigs() {
 		o.Warnings = append(o.Warnings, notApplied)

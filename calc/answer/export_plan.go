@@ -64,7 +64,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 		r.addPlacement(ctx, &e, format)
 		e.warn(r.simulated.sharedVolume)
 		e.fillsDisk = r.simulated.changeFillsDisk()
-	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails || r.answer.disks != nil && r.answer.disks.RisesAboveLimit()):
+	case e.Text != "" && (r.answer == nil || r.answer.Status == Fails || r.answer.isCluster() && r.answer.ofCluster().disks.RisesAboveLimit()):
 		full, fills := r.solved().fullDisk(ctx, r.today)
 		e.Warnings, e.fillsDisk = append(e.Warnings, full...), fills
 	case r.answer != nil:
@@ -134,8 +134,8 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 		p.Incomplete = true
 		return p.Exported, nil
 	}
-	if a := r.answer; a != nil && a.paused != nil {
-		p.warn(textfmt.Sentences("No topic is exported.", solver.PausedWarning(a.paused)))
+	if solution := r.solution(); solution != nil && solution.Paused != nil {
+		p.warn(textfmt.Sentences("No topic is exported.", solver.PausedWarning(solution.Paused)))
 		p.Incomplete = true
 		return p.Exported, nil
 	}
@@ -192,16 +192,16 @@ func answeredSettings(a *Answer) map[string]conf.Edits {
 		return all
 	}
 	count := func(topic, partitions, replicas string) { all[topic] = countSettings(partitions, replicas) }
-	switch {
-	case a.solution != nil:
-		for _, t := range a.solution.Topics {
+	switch r := a.result.(type) {
+	case *sizeResult:
+		for _, t := range r.solution.Topics {
 			count(t.Name, strconv.Itoa(t.Partitions), strconv.Itoa(t.Replication))
 		}
 		for _, p := range solvedConfigs(a) {
 			all[p.Topic] = all[p.Topic].With(p.Key, p.Value)
 		}
-	case a.logDirs != nil:
-		for _, t := range cluster.EvaluationOf(a.logDirs).Topics {
+	case *clusterResult:
+		for _, t := range cluster.EvaluationOf(r.logDirs).Topics {
 			count(t.Name, strconv.Itoa(len(t.Profiles)), strconv.Itoa(t.Replicas(0)))
 		}
 	}
@@ -218,13 +218,11 @@ func answeredSettings(a *Answer) map[string]conf.Edits {
 
 // solvedConfigs returns the topic configs that a [Size] question has solved, as topic:key.
 func solvedConfigs(a *Answer) (settings conf.Edits) {
-	r := a.solution
-	if r == nil || !r.Fits {
+	sized, isSize := a.result.(*sizeResult)
+	if !isSize || !sized.solution.Fits {
 		return nil
 	}
-	if a.leading != nil {
-		r = a.leading().Result
-	}
+	r := sized.solution.Leading().Result
 	for _, t := range r.Topics {
 		for _, key := range slices.Sorted(maps.Keys(t.Config)) {
 			if solver.IsOptional(r, key) {

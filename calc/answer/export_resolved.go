@@ -11,6 +11,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
@@ -94,10 +95,7 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 func (r *resolvedPlan) findNeeds() {
 	today := r.baseline()
 	r.needs = r.source.forSelected().in.ReassignmentFrom(today)
-	if today == nil || r.answer == nil {
-		return
-	}
-	if r.answer.solution != nil {
+	if today != nil && r.solution() != nil {
 		solved := r.solved().in.ReassignmentFrom(today)
 		r.needs.AddsBrokers, r.needs.GrowsDisks = solved.AddsBrokers, solved.GrowsDisks
 	}
@@ -147,6 +145,14 @@ func (s *Scenario) invalid(ctx context.Context, err error, warnings []string) er
 	return (&job{ctx, s}).invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
 }
 
+// solution returns that of the plan's answer, or nil unless the plan asks a [Size].
+func (r *resolvedPlan) solution() *solver.Solution {
+	if r.answer == nil || !r.answer.isSize() {
+		return nil
+	}
+	return r.answer.ofSize().solution
+}
+
 // solved returns the scenario with the values that its answer has chosen.
 func (r *resolvedPlan) solved() *Scenario {
 	s := r.source.forSelected()
@@ -154,7 +160,7 @@ func (r *resolvedPlan) solved() *Scenario {
 		return s
 	}
 	settings := solvedConfigs(r.answer)
-	if solution := r.answer.solution; solution != nil && solution.Fits {
+	if solution := r.solution(); solution != nil && solution.Fits {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
 			settings = append(settings, conf.Brokers.To(int64(*solution.Brokers)))
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
@@ -197,7 +203,7 @@ func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) (warn
 
 // changeFillsDisk reports whether a disk of a [Cluster] answer fills up that otherwise would not, or would do so later.
 func (a *Answer) changeFillsDisk() bool {
-	return a.Status == Fails && (a.overQuota || !a.disks.FillsAnyway())
+	return a.Status == Fails && (a.overQuota || !a.ofCluster().disks.FillsAnyway())
 }
 
 // fullDisk returns a warning if a disk of a [Cluster] answer fills up, or if a change takes it above the limit.
@@ -205,18 +211,19 @@ func (a *Answer) fullDisk() []string {
 	if a.failsAtUpperEnd {
 		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
 	}
-	first := a.disks.FullAt()
-	if first == units.Never || a.disks.FillsAsObserved() {
-		if warnings := a.fullOtherwise(); warnings != nil || !a.disks.RisesAboveLimit() {
+	r := a.ofCluster()
+	first := r.disks.FullAt()
+	if first == units.Never || r.disks.FillsAsObserved() {
+		if warnings := a.fullOtherwise(); warnings != nil || !r.disks.RisesAboveLimit() {
 			return warnings
 		}
-		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(a.disks.Worst.Peak, a.disks.Worst.Size))}
+		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(r.disks.Worst.Peak, r.disks.Worst.Size))}
 	}
 	sentence := "After this change, a disk is full %s."
-	if a.hasAssumedPace() {
+	if r.hasAssumedPace() {
 		return nonEmpty("After this change, a disk fills up.", a.uploadFirst(), a.sharedVolume)
 	}
-	if a.startsEmpty() {
+	if r.startsEmpty() {
 		sentence = "After this change, a disk is full %s, or sooner if it has data already."
 	}
 	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.uploadFirst(), a.sharedVolume)
@@ -224,22 +231,22 @@ func (a *Answer) fullDisk() []string {
 
 // uploadFirst returns the order in which a change fits that turns on tiered storage and takes away room, or "".
 func (a *Answer) uploadFirst() string {
-	if !a.disks.NeedsUploadsFirst() {
+	if !a.ofCluster().disks.NeedsUploadsFirst() {
 		return ""
 	}
 	return rollout.UploadFirst
 }
 
 // hasAssumedPace reports whether the time of a full disk rests on an assumed age of today's records.
-func (a *Answer) hasAssumedPace() bool {
-	delta := cluster.DeltaOf(a.disks.Description())
+func (r *clusterResult) hasAssumedPace() bool {
+	delta := cluster.DeltaOf(r.disks.Description())
 	return delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace)
 }
 
 // startsEmpty reports whether that time counts from empty logs.
-func (a *Answer) startsEmpty() bool {
-	delta := cluster.DeltaOf(a.disks.Description())
-	return cluster.Sizes(a.disks.Description()) == nil && (delta == nil || delta.Unknown != nil)
+func (r *clusterResult) startsEmpty() bool {
+	delta := cluster.DeltaOf(r.disks.Description())
+	return cluster.Sizes(r.disks.Description()) == nil && (delta == nil || delta.Unknown != nil)
 }
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
@@ -260,13 +267,14 @@ func (a *Answer) fullOtherwise() []string {
 	if a.overQuota {
 		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
 	}
-	if alarm := a.disks.GrowthAlarm(); alarm != nil {
-		if a.disks.ShrinksUsedSpace() {
+	disks := a.ofCluster().disks
+	if alarm := disks.GrowthAlarm(); alarm != nil {
+		if disks.ShrinksUsedSpace() {
 			return []string{textfmt.Sentences(inWords(brief.Finding{Fact: alarm, Premise: brief.IfAllFollows{}}), "A command changes only one topic.")}
 		}
 		return []string{inWords(alarm)}
 	}
-	worst := a.disks.Worst
+	worst := disks.Worst
 	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {
 		return nil
 	}

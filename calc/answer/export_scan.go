@@ -14,7 +14,7 @@ import (
 // of the script. It is incomplete if a what-if has no command. measured is the same scan without them.
 func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 	var deletes bool
-	for _, c := range scan.Changes(a.scanned, true) {
+	for _, c := range scan.Changes(a.ofScan().scanned, true) {
 		title := brief.AsTyped(c.Settings...)
 		switch {
 		case c.Move.Steps != nil:
@@ -35,7 +35,7 @@ func ExportWhatIfs(a, measured *Answer) (e Exported, moves ScanMove) {
 			}
 		}
 	}
-	e.fillsDisk = firstFull(a.scanned) < firstFull(measured.scanned)
+	e.fillsDisk = firstFull(a.ofScan().scanned) < firstFull(measured.ofScan().scanned)
 	e.headFullDisk()
 	if deletes {
 		e.Text = advice.DeletesComment + e.Text

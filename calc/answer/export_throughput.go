@@ -35,14 +35,15 @@ func (s *Scenario) tooEarly(ctx context.Context, today *Scenario) string {
 	if !changesWrites || len(rest) == 0 {
 		return ""
 	}
-	early, err := change{ctx: ctx, before: today, after: today.with(rest...).asToday()}.verdict(0)
-	if err != nil || !early.disks.RisesAboveLimit() {
+	part, err := change{ctx: ctx, before: today, after: today.with(rest...).asToday()}.verdict(0)
+	if err != nil || !part.ofCluster().disks.RisesAboveLimit() {
 		return ""
 	}
-	whole, err := s.disksAfter(ctx, today.in, 0)
+	all, err := s.disksAfter(ctx, today.in, 0)
 	if err != nil {
 		return ""
 	}
+	early, whole := part.ofCluster(), all.ofCluster()
 	switch worst, fullAt := early.disks.Worst, early.disks.FullAt(); {
 	case rollout.IsSooner(fullAt, whole.disks.FullAt()):
 		return early.filling().AtTodaysThroughput()

@@ -27,11 +27,16 @@ func (a *Answer) leadWith(other *Answer, unless func(own, other *Answer) bool) {
 func (a *Answer) judgedBy(all *Answer, showsTopic bool) *Answer {
 	a.leadWith(all, nil)
 	a.Status, a.Summary, a.Fullest, a.Warnings, a.details = all.Status, all.Summary, all.Fullest, all.Warnings, all.details
-	if !showsTopic || a.topic != nil { // the details of a Partition have a verdict of their own
+	if !showsTopic {
 		a.text = nil
+		return a
 	}
-	if showsTopic {
-		all.amend(func(d *brief.Draft) { a.judged.AddFigures(d, a.baseline) })
+	switch r := a.result.(type) {
+	case *topicResult:
+		a.text = nil // it has a verdict of its own
+		all.amend(func(d *brief.Draft) { r.judged.AddFigures(d, nil) })
+	case *compareResult:
+		all.amend(func(d *brief.Draft) { r.after.judged.AddFigures(d, r.before.judged) })
 	}
 	return a
 }
@@ -40,7 +45,7 @@ func (a *Answer) judgedBy(all *Answer, showsTopic bool) *Answer {
 func (a *Answer) verdict() report.Verdict {
 	v := report.Verdict{Sentence: a.brief().Summary()}
 	if a.ledBy != nil {
-		v.Before, v.After = a.ledBy.disks.Levels(a.brief())
+		v.Before, v.After = a.ledBy.ofCluster().disks.Levels(a.brief())
 	}
 	return v
 }

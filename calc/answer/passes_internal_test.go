@@ -110,12 +110,12 @@ func TestGuardsAProbeFollowsTheStagesOfAnEvent(t *testing.T) {
 	limit := typedPairs("retention.bytes=100GB")
 	shown, err := CompareClusters(today.ctx, today.scenario, sale.With(nil, limit...))
 	require.NoError(t, err)
-	require.NotNil(t, shown.disks.Event())
+	require.NotNil(t, shown.ofCluster().disks.Event())
 
 	_, sale = compared(today.ctx, today.scenario, sale.asToday(), false)
 	probe := comparer{job: &job{today.ctx, sale}}.Verdict(link.Pairs(limit).Edits())
 	require.NotNil(t, probe.Disks)
-	assert.Equal(t, shown.disks.Event(), probe.Disks.Event())
+	assert.Equal(t, shown.ofCluster().disks.Event(), probe.Disks.Event())
 }
 
 func TestGuardsTheProbeOfATopicGetsAllDoubts(t *testing.T) {
@@ -156,7 +156,7 @@ func TestGuardsAToleratedOutageIsWeighedForTheTableOfServices(t *testing.T) {
 			a, err := Service{ID: allServicesID, FirstScreen: true}.answer(jobOf(t, topic+quota+more))
 			require.NoError(t, err)
 			var effects []provider.Effect
-			for _, row := range a.service.Rows {
+			for _, row := range a.ofService().rules.Rows {
 				effects = append(effects, row.Verdict.Effect)
 			}
 			return effects, a.draft()

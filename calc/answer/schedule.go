@@ -8,12 +8,11 @@ import (
 
 // addSchedule adds the scheduled changes of the side that is judged, with the records that they lose.
 func (a *Answer) addSchedule(d *brief.Draft, in *scenario.Scenario) {
-	switch {
-	case a.disks != nil:
-		fit.AddSchedule(d, a.disks.Description(), a.disks.Result())
-	case a.judged != nil:
-		fit.AddSchedule(d, a.judged.Disks.Scenario.Described(scenario.Plan{OneTopic: true}), nil)
-	default:
+	if all, isCluster := a.result.(*clusterResult); isCluster {
+		fit.AddSchedule(d, all.disks.Description(), all.disks.Result())
+	} else if topic, isTopic := a.topic(); isTopic {
+		fit.AddSchedule(d, topic.judged.Disks.Scenario.Described(scenario.Plan{OneTopic: true}), nil)
+	} else {
 		fit.AddSchedule(d, in.Described(scenario.Plan{}), nil)
 	}
 }

@@ -10,11 +10,14 @@ import (
 // nothing. An answer that deletes records gets no tick, although its status may be [StatusOK].
 func (a *Answer) Sign() string {
 	b := a.Brief()
-	isJudged := func(bar Bar) bool { return bar.Size > 0 && (!bar.Aside || a.solution == nil) } // a service judges its reservation
+	isJudged := func(bar Bar) bool { return bar.Size > 0 && (!bar.Aside || !a.isSize()) } // a service judges its reservation
 	isAboveLimit := func(bar Bar) bool { return bar.Size > 0 && !bar.Aside && bar.Used > a.UsageLimit(bar.Size) }
 	isAccepted := func(row provider.Row) bool { return row.Verdict.Effect == provider.Accepted }
+	service, isService := a.result.(*serviceResult)
+	metadata, isMetadata := a.result.(*metadataResult)
+	hasRules := isService || isMetadata && metadata.finding != nil
 	switch {
-	case a.service != nil && slices.ContainsFunc(a.service.Rows, isAccepted): // each service has its own sign
+	case isService && slices.ContainsFunc(service.rules.Rows, isAccepted): // each service has its own sign
 		return ""
 	case b.Status == StatusFails:
 		return StatusFails
@@ -22,7 +25,7 @@ func (a *Answer) Sign() string {
 		return StatusTight
 	case b.Status == StatusUnknown && slices.ContainsFunc(b.Bars, isAboveLimit): // that was measured, whatever else is missing
 		return StatusTight
-	case b.Status == StatusOK && a.metadata == nil && a.Instance == nil && !slices.ContainsFunc(b.Bars, isJudged):
+	case b.Status == StatusOK && !hasRules && !slices.ContainsFunc(b.Bars, isJudged):
 		return ""
 	}
 	return b.Status

@@ -12,10 +12,11 @@ import (
 // Findings returns the findings of a [Partition] answer in full, with their sources and their simulated fixes. It returns nil
 // for other questions. Discard the result if ctx has ended.
 func (a *Answer) Findings(ctx context.Context) []report.Finding {
-	if a.topic == nil {
+	r, isPartition := a.result.(*topicResult)
+	if !isPartition {
 		return nil
 	}
-	return report.FindingsOf(a.topic.While(func() bool { return ctx.Err() == nil }))
+	return report.FindingsOf(r.judged.While(func() bool { return ctx.Err() == nil }))
 }
 
 // CrowdedDisk returns the disk of a service that deletes segments or blocks writes because that disk is too full, or else nil. The
