@@ -2,10 +2,8 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"flag"
 
-	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/fleet"
 )
 
@@ -77,23 +75,5 @@ func cluster(t *terminal, args []string) (*inquiry, error) {
 	if *seeds >= 0 {
 		placements = cmp.Or(*seeds, -1)
 	}
-	ask := func(s, _ *answer.Scenario) (*answer.Answer, error) {
-		q := savedFit(s, placements)
-		if _, isService := q.(answer.Service); isService && format != "text" && format != "md" { // the other formats are those of a cluster
-			q = answer.Cluster{Seeds: placements}
-		}
-		return answer.Ask(context.Background(), s, q)
-	}
-	return &inquiry{input: t.input(source, others), ask: ask, format: format, isCheck: true}, nil
-}
-
-// savedFit returns the question whether a scenario fits, as its saved plan asks it, if it has one.
-func savedFit(s *answer.Scenario, seeds int) answer.Question {
-	if q, isService := s.Question().(answer.Service); isService {
-		q.Sum = true
-		return q
-	}
-	q, _ := s.Question().(answer.Cluster)
-	q.Seeds = seeds
-	return q
+	return &inquiry{input: t.input(source, others), ask: askingCluster(placements, format), format: format, isCheck: true}, nil
 }

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"slices"
@@ -144,33 +142,12 @@ func (t *terminal) solveChange(in answer.Input, change *answer.Input, target, fo
 		return nil, err
 	}
 	in.Topic = "" // all topics share the disks
-	ask := func(changed, today *answer.Scenario) (*answer.Answer, error) {
+	solve := func(changed, today *answer.Scenario) (*answer.Answer, error) {
 		q := q
 		q.Baseline = today
-		return answer.Ask(context.Background(), changed, q)
+		return ask(changed, q)
 	}
-	return &inquiry{input: in, change: change, ask: ask, format: format, isCheck: true}, nil
-}
-
-// askCompare compares the selected topic, or else all. An added file may be a new version of the topics, which only --before can compare.
-func askCompare(today, changed *answer.Scenario, addsFiles, isOnlyText bool) (*answer.Answer, error) {
-	a, err := answer.Ask(context.Background(), today, answer.Compare{With: changed, OnlyText: isOnlyText && !addsFiles})
-	if invalid, ok := errors.AsType[*answer.Invalid](err); ok && invalid.NeedsTopic {
-		if !addsFiles {
-			return answer.CompareClusters(context.Background(), today, changed)
-		}
-		suggestBefore(invalid)
-	}
-	return a, err
-}
-
-// suggestBefore adds the way to compare all topics to an error that asks for one.
-func suggestBefore(invalid *answer.Invalid) {
-	last := invalid.Problems[len(invalid.Problems)-1]
-	// Both sides may ask for a topic, and once is enough.
-	others := slices.DeleteFunc(invalid.Problems, func(p answer.Problem) bool { return p.Key == last.Key && p.Hint == last.Hint })
-	last.Hint = "to compare all topics, or to add some, use: partsize compare ALL_NEW_FILES --before OLD_FILES"
-	invalid.Problems = append(others, last)
+	return &inquiry{input: in, change: change, ask: solve, format: format, isCheck: true}, nil
 }
 
 // splitAtFlag splits the arguments at the first use of a flag, and removes every use of it.

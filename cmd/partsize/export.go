@@ -318,8 +318,7 @@ func onlyTopicOf(settings []core.Pair) (topic string) {
 // needsTopic reports whether a scenario has several topics to select from.
 func needsTopic(s *answer.Scenario) bool {
 	_, err := s.Topic(context.Background())
-	invalid, ok := errors.AsType[*answer.Invalid](err)
-	return ok && invalid.NeedsTopic
+	return hasSeveralTopics(err)
 }
 
 // createsTopics reports whether a plan has a topic that neither runs nor has a declaration. selected is "" for any topic.

@@ -18,7 +18,7 @@ import (
 func (t *terminal) exportReport(source *inputFlags, e *changeExport, format, site string) error {
 	in := e.in
 	today, _ := changedTopic(&in, e.change)
-	q := &inquiry{input: in, format: "md", ask: simulating(report.Outline)}
+	q := &inquiry{input: in, format: "md", ask: askingPartition(report.Outline)}
 	switch saved := today.Question(); {
 	case e.hasWith():
 		q = comparing(in, e.change, "md")
@@ -28,9 +28,7 @@ func (t *terminal) exportReport(source *inputFlags, e *changeExport, format, sit
 		}
 		q.ask = asking(savedFit(today, 0))
 	case saved != nil && in.Topic == "":
-		q.ask = func(s, _ *answer.Scenario) (*answer.Answer, error) {
-			return askSize(s, answer.Size{FirstScreen: true}, answer.Cluster{}, true)
-		}
+		q.ask = sizeChoice{size: answer.Size{FirstScreen: true}}.ask
 	case len(in.Files) > 0 && !e.fromDefaults:
 		q = cmp.Or(t.comparingWithFiles(in), q)
 	}

@@ -4,7 +4,6 @@ import (
 	"flag"
 	"strconv"
 
-	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -92,14 +91,7 @@ func simulate(t *terminal, args []string) (*inquiry, error) {
 		in.Problems = append(in.Problems, &units.FieldError{Key: "--events", Value: *eventsFlag, Problem: "not a number of events", Hint: "use a number such as 20, or all"})
 	}
 	t.details = t.details || *eventsFlag != "" && events != 0
-	return &inquiry{input: in, ask: simulating(events), format: format, listsAssumed: format == "csv"}, nil
-}
-
-// simulating returns [inquiry.ask] for the selected topic. For several topics, the question is whether their disks fit.
-func simulating(events int64) func(s, today *answer.Scenario) (*answer.Answer, error) {
-	return func(s, _ *answer.Scenario) (*answer.Answer, error) {
-		return askOr(s, answer.Partition{Events: events}, answer.Cluster{}, func(e *answer.Invalid) bool { return e.NeedsTopic })
-	}
+	return &inquiry{input: in, ask: askingPartition(events), format: format, listsAssumed: format == "csv"}, nil
 }
 
 // eventLimit parses the value of --events.
