@@ -148,13 +148,13 @@ func (j *job) rejectFullDisks(rows []provider.Row) {
 // judgeRunningRows gives a row the verdict of its own check if only that counts the growth, or knows which storage disk.used is of. It reports
 // whether any has counted the growth.
 func (j *job) judgeRunningRows(rows []provider.Row, ask pass) (usesGrowth bool) {
-	if j.scenario.in.Goals.Growth == 0 && j.scenario.in.Input.DiskUsed() == "" && j.scenario.in.Given(scenario.MaxDiskKey, scenario.TargetKey) == nil {
+	if j.scenario.in.Goals.Growth == 0 && j.scenario.in.Today().DiskUsed() == "" && j.scenario.in.Given(scenario.MaxDiskKey, scenario.TargetKey) == nil {
 		return false
 	}
 	for i := range rows {
 		v := &rows[i].Verdict
 		own := j.onPlan(v.Plan)
-		readsAnew := j.scenario.in.Input.DiskUsed() != "" && !own.scenario.in.RunningOn(v.Service).HasBrokerDisks() || own.scenario.in.AutoscalingOn(v.Service).Keys != nil
+		readsAnew := j.scenario.in.Today().DiskUsed() != "" && !own.scenario.in.RunningOn(v.Service).Offer().HasBrokerDisks() || own.scenario.in.AutoscalingOn(v.Service).Keys != nil
 		if own.scenario.in.ManagesStorage(v.Service) || !readsAnew && (j.scenario.in.Goals.Growth == 0 || v.Breach()) {
 			continue
 		}

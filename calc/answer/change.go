@@ -18,7 +18,7 @@ import (
 // plannedChange returns both sides. ok is false unless the scenario is such a plan.
 func (j *job) plannedChange() (c change, ok bool) {
 	before, after := j.scenario.in.PlannedChange()
-	if before == nil || !after.HasBrokerDisks() && j.scenario.in.ChangesNothing() {
+	if before == nil || !after.Offer().HasBrokerDisks() && j.scenario.in.ChangesNothing() {
 		return c, false
 	}
 	c = change{ctx: j.ctx, before: &Scenario{in: before, progress: j.scenario.progress}, after: &Scenario{in: after, progress: j.scenario.progress}}
@@ -86,7 +86,7 @@ func (c change) withoutChange(changed *fit.Cluster, size units.Bytes, seeds int)
 	if !cluster.MovesReplicas(changed.Baseline.Description()) {
 		seeds = -1 // the curve is that of the transition, which draws its own placements
 	}
-	return scenario.Remember(changed.Disks.Scenario.IdentityOfUnchanged().With("curve", size, seeds), func() (*fit.Curve, bool) {
+	return scenario.Remember(changed.Disks.Scenario.Input.IdentityOfUnchanged().With("curve", size, seeds), func() (*fit.Curve, bool) {
 		same := &job{c.ctx, &Scenario{in: changed.Disks.Scenario.Unchanged(), progress: c.after.progress}}
 		unchanged, err := Cluster{Seeds: seeds}.withoutDetails().disks(same)
 		if err != nil {

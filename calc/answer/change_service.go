@@ -11,7 +11,7 @@ import (
 
 // checkService leads with the comparison, because a service's rules know only the steady state. They lead if their verdict is worse.
 func (c change) checkService(q Service) (*Answer, error) {
-	if !c.after.in.HasBrokerDisks() {
+	if !c.after.in.Offer().HasBrokerDisks() {
 		return c.checkInstance(q)
 	}
 	a, err := q.byRules(&job{c.ctx, &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}})

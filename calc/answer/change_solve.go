@@ -24,7 +24,7 @@ func (q Size) needsToday(s *Scenario) bool {
 func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, error) {
 	today := cmp.Or(q.Baseline, changed)
 	q.Baseline = nil
-	if err := today.in.NeedsToday(); err != nil {
+	if err := today.in.Input.NeedsToday(); err != nil {
 		return nil, (&job{ctx, today}).refuse(err)
 	}
 	today = today.asToday()

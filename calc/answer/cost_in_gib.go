@@ -9,14 +9,14 @@ import (
 
 // addCostInGiB adds the other cost of a disk in GB, if the service sells GiB. Its console and its prices call those GB.
 func addCostInGiB(d *brief.Draft, g given) {
-	cost, offer := d.Cost(), g.in.Offer()
+	cost, offer := d.Cost(), g.in.Offer().Service
 	if cost.Cents == 0 {
 		return
 	}
 	if g.service != "" {
 		offer, _ = provider.ServiceOf(g.service) // the question has found it
 	}
-	size := g.in.TypedSize()
+	size := g.in.Input.TypedSize()
 	binary, decimal, inGiB, hasUnit := provider.OtherReading(size.Value)
 	if offer == nil || !offer.SellsGiB || !hasUnit || inGiB < decimal || cost.Disks%decimal != 0 { // the last are disks of another size, such as a solved one
 		return

@@ -21,18 +21,18 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	var old, oldSettings conf.Edits
 	inv := c.After.Inventory()
 	if c.Before != nil {
-		old = c.Before.in.MetadataSettings()
+		old = c.Before.in.Input.MetadataSettings()
 		oldSettings = c.Before.in.Input.Settings
 		inv = c.Before.Inventory()
 	}
-	now := c.After.in.MetadataSettings()
+	now := c.After.in.Input.MetadataSettings()
 	changes := c.added(core.MetadataTopicName, old, now)
 	property := c.added("", oldSettings, c.After.in.Input.Settings).Get(effect.MetadataRetention)
 	if now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property) // an empty one adds nothing
 	}
 	if c.Before == nil && c.After.link != nil && format == export.KafkaConfigs { // a link has the pasted values among its settings
-		if today := c.After.in.Today(core.MetadataTopicName); today.Complete {
+		if today := c.After.in.Today().Topic(core.MetadataTopicName); today.Complete {
 			changes = slices.DeleteFunc(changes, func(p conf.Edit) bool { return scenario.HasValue(today.Overrides, p) })
 		}
 	}

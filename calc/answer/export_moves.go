@@ -140,8 +140,8 @@ func suggestedMoves(ctx context.Context, s *Scenario, a *Answer) (_ Moves, err e
 	refused := func(reason string) (Moves, error) {
 		return movesOf(rollout.Reassignment{Warnings: []string{reason}, Incomplete: true}), nil
 	}
-	if !s.in.HasBrokerDisks() {
-		return refused(rollout.PlacedByService(s.in.Offer().Name))
+	if !s.in.Offer().HasBrokerDisks() {
+		return refused(rollout.PlacedByService(s.in.Offer().Service.Name))
 	} else if d := r.disks.Description(); cluster.Reassigns(d) || cluster.ChangesReplication(d) {
 		return refused(rollout.NeedsScan) // the moves would start from replicas that are not there yet
 	}

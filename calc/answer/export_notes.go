@@ -43,7 +43,7 @@ func (s statedLimits) warning() string {
 // tieringWarning names what the brokers need if a topic starts tiering, unless the input shows that they have it. A service sets that itself.
 func (s *Scenario) tieringWarning(t *TopicChange) string {
 	const ofTopic, ofBrokers = "remote.storage.enable", "remote.log.storage.system.enable"
-	if !isOn(t.After, ofTopic) || isOn(t.Before, ofTopic) || isOn(t.After, ofBrokers) || isOn(t.today.Input(), ofBrokers) || s.in.Offer() != nil {
+	if !isOn(t.After, ofTopic) || isOn(t.Before, ofTopic) || isOn(t.After, ofBrokers) || isOn(t.today.Input(), ofBrokers) || s.in.Offer().Service != nil {
 		return ""
 	}
 	if slices.ContainsFunc(s.Inventory().Topics, func(t inventory.Topic) bool { return t.Live && t.Name == core.MetadataTopicName }) {

@@ -163,9 +163,9 @@ func (t *TopicChange) changesCounts() bool {
 // that, and then adds that rule. Neither Kafka's command nor its undo works there.
 func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
 	const tiering = "remote.storage.enable"
-	offer := s.in.Offer()
+	offer := s.in.Offer().Service
 	isRetention := func(changed export.Setting) bool { return changed.Key == "retention.ms" }
-	if s.in.OneRetention() != nil && slices.ContainsFunc(t.Diff(t.Before).Settings, isRetention) {
+	if s.in.Offer().OneRetention() != nil && slices.ContainsFunc(t.Diff(t.Before).Settings, isRetention) {
 		e.fail(oneRetention(s) + " " + "Set it on the instance, where a shorter one deletes records of every topic. The change is not exported.")
 		return true
 	}
@@ -180,7 +180,7 @@ func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
 	return hasRule
 }
 
-// oneRetention returns the sentence for a scenario with [scenario.Scenario.OneRetention].
+// oneRetention returns the sentence for a scenario with [scenario.Offer.OneRetention].
 func oneRetention(s *Scenario) string {
-	return fmt.Sprintf("This plan of %s has one retention time for all topics.", s.in.Offer().Name)
+	return fmt.Sprintf("This plan of %s has one retention time for all topics.", s.in.Offer().Service.Name)
 }

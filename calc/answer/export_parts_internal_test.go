@@ -24,7 +24,7 @@ import (
 func ordersChange(running, before, after string) *TopicChange {
 	return &TopicChange{
 		Name: "orders", Before: link.Input(typedPairs(before)), After: link.Input(typedPairs(after)), Typed: link.Pairs(typedPairs(after)).Edits(),
-		today: scenario.Today{Overrides: link.Pairs(typedPairs(running)).Edits()},
+		today: scenario.TopicToday{Overrides: link.Pairs(typedPairs(running)).Edits()},
 	}
 }
 

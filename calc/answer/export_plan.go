@@ -55,7 +55,7 @@ func (r *resolvedPlan) export(ctx context.Context, format export.Format) (Export
 	if r.newTopics != nil && format == KafkaTopics && !e.isScript {
 		e.warn(advice.CreateKeepsExisting)
 	}
-	if r.newTopics != nil && r.source.in.OneRetention() != nil {
+	if r.newTopics != nil && r.source.in.Offer().OneRetention() != nil {
 		e.warn(oneRetention(r.source) + " " + "Set the longest on the instance, because a topic's own retention.ms does not apply.")
 	}
 	switch {
@@ -287,7 +287,7 @@ func (p *planExport) addMetadata() {
 	}
 	switch {
 	case t == nil:
-	case p.format != KafkaTopics || p.resolved.describesToday || p.resolved.source.in.Today(t.Name).Complete:
+	case p.format != KafkaTopics || p.resolved.describesToday || p.resolved.source.in.Today().Topic(t.Name).Complete:
 		p.alterExisting(t)
 	default:
 		p.unread = append(p.unread, t.Name)
@@ -339,7 +339,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 		p.assumedPartitions = append(p.assumedPartitions, t.Name)
 	}
 	isAssumed := t.Origin("replication.factor") == scenario.Assumed
-	replicas := p.resolved.source.in.ServiceReplicas()
+	replicas := p.resolved.source.in.Offer().Replicas()
 	if isAssumed && replicas != "" {
 		counts = counts.With("replication.factor", replicas)
 	} else if isAssumed {

@@ -61,7 +61,7 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 		r.source = &Scenario{in: r.source.in.OnCluster(filesOf(scan)), progress: s.progress}
 		r.today, a = nil, nil
 	}
-	if r.needs.Planned && r.needs.Needed || s.isBalanced() && s.in.HasBrokerDisks() {
+	if r.needs.Planned && r.needs.Needed || s.isBalanced() && s.in.Offer().HasBrokerDisks() {
 		return r, r.place(ctx, a)
 	}
 	return r, nil
@@ -73,7 +73,7 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 	if r.today != nil {
 		s.in = s.in.SparingTopics(r.today)
 	}
-	if s.in.Input.DiskUsed() != "" && s.in.BeforeChange() != nil {
+	if s.in.Today().DiskUsed() != "" && s.in.BeforeChange() != nil {
 		s = s.asToday()
 	}
 	if q := s.Question(); a == nil && q != nil {
@@ -164,8 +164,8 @@ func (r *resolvedPlan) solved() *Scenario {
 		if solution.SolvedFor == sizing.Brokers && solution.Brokers != nil {
 			settings = append(settings, conf.Brokers.To(int64(*solution.Brokers)))
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
-			disks := s.in.DiskSettings(*solution.DiskBytes, units.Bytes.ShortText)
-			if !s.in.KeepsReplicas() || s.with(disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
+			disks := s.in.Offer().DiskSettings(*solution.DiskBytes, units.Bytes.ShortText)
+			if !s.in.Input.KeepsReplicas() || s.with(disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
 				settings = append(settings, disks...)
 			}
 		}

@@ -223,7 +223,7 @@ func (e *Exported) commentValues() {
 // skippedUnread says what a script does to the topics that only disk.used stands for. It is "" unless it changes one of their limits.
 func (r *resolvedPlan) skippedUnread() string {
 	in := r.source.in
-	if in.Input.DiskUsed() == "" || r.today == nil {
+	if in.Today().DiskUsed() == "" || r.today == nil {
 		return ""
 	}
 	for _, p := range r.order.parts {

@@ -93,7 +93,7 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 	}
 	e := &Invalid{Warnings: warnings, json: asJSON, growthReadings: j.scenario.in.GrowthReadings()}
 	for i, p := range cluster.ProblemsOf(err) {
-		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.scenario.in.FieldOf(p)}
+		one := Problem{Text: p.Error(), Key: cmp.Or(p.Setting, p.Path), Topic: p.Topic, Field: j.scenario.in.Input.FieldOf(p)}
 		if p.File == scenario.FormFile {
 			one.Text = p.Text
 		}

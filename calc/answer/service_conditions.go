@@ -14,7 +14,7 @@ import (
 // This file says beside the verdict how the retention times have changed what is assumed about a service.
 
 func (a *Answer) addServiceConditions(d *brief.Draft, s *scenario.Scenario) {
-	offer := s.Offer()
+	offer := s.Offer().Service
 	if a.Instance != nil { // a check may be for another service than the scenario's
 		offer = a.Instance.Request.Service
 	}

@@ -10,7 +10,7 @@ import (
 func addOtherPlan(d *brief.Draft, s *scenario.Scenario) {
 	for _, key := range []string{"storage", "disk"} {
 		for _, value := range d.Proposed(key) {
-			if sentence := s.OtherPlanFor(conf.Edit{Key: key, Value: value}); sentence != "" {
+			if sentence := s.Offer().OtherPlanFor(conf.Edit{Key: key, Value: value}); sentence != "" {
 				d.Say(brief.Warning, sentence)
 				return
 			}

@@ -71,7 +71,7 @@ func assumeSteady(d *brief.Draft, s *scenario.Scenario) {
 
 // withoutSteadyUsage removes the assumption that disk.used has stopped growing, if disk.growth says otherwise.
 func withoutSteadyUsage(assumed []core.Assumption, s *scenario.Scenario) []core.Assumption {
-	if s.Input.DiskUsed() == "" || s.Goals.Growth == 0 {
+	if s.Today().DiskUsed() == "" || s.Goals.Growth == 0 {
 		return assumed
 	}
 	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return a.Key == scenario.TodayKey })

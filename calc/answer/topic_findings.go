@@ -47,9 +47,9 @@ func (j *job) crowdedDiskOf(t *scenario.Topic) func() *provider.Disk {
 		if s.in.Input.KafkaDefaults {
 			return nil
 		}
-		if s.in.Offer() != nil && s.in.HasTopic(t.Name) {
+		if s.in.Offer().Service != nil && s.in.HasTopic(t.Name) {
 			s = s.forTopic(t.Name)
 		}
-		return s.CrowdedDisk(j.ctx, s.in.Offer())
+		return s.CrowdedDisk(j.ctx, s.in.Offer().Service)
 	})
 }

@@ -57,7 +57,7 @@ func (n *Finding) addRemedies(t *fit.Topic, f *why.Finding) {
 		if kind.IsOfDisk() && onlyPostpones(s.Trial, fix) {
 			continue
 		}
-		fix.Settings = t.Disks.Scenario.AsOrdered(fix.Settings)
+		fix.Settings = t.Disks.Scenario.Offer().AsOrdered(fix.Settings)
 		r := remedyOf(s.Outcome, fix, kind)
 		if fix.OnlyHorizon() && t.Why().OthersGrowUntil > 0 { // the longer simulation lacks the later growth of the other topics
 			r.Effect = extendsSimulation

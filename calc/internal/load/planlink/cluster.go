@@ -49,7 +49,7 @@ func LoadCluster(state link.State, in scenario.Request, hasFiles bool) *Cluster 
 	c.Warnings = described.Warnings
 	c.Assumed = described.Assumed
 	for _, p := range cluster.ProblemsOf(err) {
-		c.Problems = append(c.Problems, scenario.FormProblem{Field: c.Scenario.FieldOf(p), Text: p.Says(), Cause: p})
+		c.Problems = append(c.Problems, scenario.FormProblem{Field: c.Scenario.Input.FieldOf(p), Text: p.Says(), Cause: p})
 	}
 	return c
 }

@@ -138,7 +138,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 		c.Gaps = append(c.Gaps, serviceChanges(before.scenario.Input.Inventory, after.scenario.Input.Inventory)...)
 	}
 	c.Standing = slices.Concat(disagreement, s.GapsOf(without(twoSided, isOfOthers), scenario.Plan{}))
-	for _, g := range before.scenario.Input.StartingSizeGaps() {
+	for _, g := range before.scenario.Today().StartingSizeGaps() {
 		g.If = "" // that would ask for the size before --with
 		c.Standing = append(c.Standing, g)
 	}

@@ -42,7 +42,7 @@ func (s *side) takeRunningValues(common *scenario.Scenario) Drift {
 		if live == nil || !live.Live || s.declared.Topics[name] == nil {
 			continue
 		}
-		if replaced := append(s.takeRunningCounts(t, live), s.takeRunningConfigs(t, live, common.Today(name).Complete)...); replaced != nil {
+		if replaced := append(s.takeRunningCounts(t, live), s.takeRunningConfigs(t, live, common.Today().Topic(name).Complete)...); replaced != nil {
 			d.Topics[name] = replaced
 		}
 	}

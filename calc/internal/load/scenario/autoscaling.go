@@ -1,16 +1,13 @@
 package scenario
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
-	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
@@ -38,10 +35,10 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 	if service != "" {
 		there.Input.ServiceID = service
 	}
-	if there.Offer() == nil {
+	if there.Input.service() == nil {
 		return a
 	}
-	r := there.requestFor(core.Input{})
+	r := there.Offer().requestFor(core.Input{})
 	svc := Service{Offer: r.Service, Options: r.Given()}
 	if a.Rule = svc.AutoscalingRule(); a.Rule == nil {
 		return a
@@ -126,9 +123,9 @@ func (c *Cluster) autoscale(isToday bool, today func() usage.Running) {
 		return
 	}
 	c.Assumed = slices.Concat(stated.Assumed(), c.Assumed)
-	if s.Input.DiskUsed() == "" { // that is a part of the disk in the input
+	if s.Today().DiskUsed() == "" { // that is a part of the disk in the input
 		isTyped := func(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
-		a.IsSteady = s.StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Description.Topics, isTyped)
+		a.IsSteady = s.Today().StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Description.Topics, isTyped)
 		if measured := cluster.MeasuredFullest(s.mergeAll(false).Description).Peak; measured > a.Bought { // the disks have grown since
 			a.Start = a.Holding(measured)
 		}
@@ -142,10 +139,10 @@ func (s *Scenario) running() usage.Running {
 	if s.Input.comparison != nil {
 		return s.Input.comparison.scenario.fullestToday()
 	}
-	if !s.IsRunning() {
+	if !s.Today().IsRunning() {
 		return usage.Running{}
 	}
-	for s.base != nil && s.base.IsRunning() && s.base.Input.used.asTyped() == s.Input.used.asTyped() && s.base.managedDisks().Disk() > 0 {
+	for s.base != nil && s.base.Today().IsRunning() && s.base.Input.used.asTyped() == s.Input.used.asTyped() && s.base.managedDisks().Disk() > 0 {
 		s = s.base
 	}
 	return s.fullestToday()
@@ -154,12 +151,12 @@ func (s *Scenario) running() usage.Running {
 // fullestToday returns the fullest disk of a scenario that describes a running cluster.
 func (s *Scenario) fullestToday() usage.Running {
 	disks := s.managedDisks()
-	today := usage.Running{Size: disks.Disk(), Used: s.Input.UsedBytes()}
-	if s.Input.DiskUsed() == "" && s.HasMeasuredSizes() {
+	today := usage.Running{Size: disks.Disk(), Used: s.Today().UsedBytes()}
+	if s.Today().DiskUsed() == "" && s.Today().HasMeasuredSizes() {
 		today.Used = cluster.MeasuredFullest(s.mergeAll(false).Description).Peak
 	}
 	if a, isOn := s.AutoscalingOn("").Policy(disks); isOn {
-		if s.Input.DiskUsed() == "" && today.Used > today.Size { // the disks have grown since
+		if s.Today().DiskUsed() == "" && today.Used > today.Size { // the disks have grown since
 			today.Size = a.Holding(today.Used)
 		}
 		if today.Size < a.Most {
@@ -170,28 +167,14 @@ func (s *Scenario) fullestToday() usage.Running {
 }
 
 // startingSize returns that volume, unless the user has entered today's size or chosen another service.
-func (s *Scenario) startingSize() (_ inventory.Volume, mayHaveGrown bool) {
-	inv := s.Input.Inventory
+func (in *Input) startingSize() (_ inventory.Volume, mayHaveGrown bool) {
+	inv := in.Inventory
 	volume, isDeclared := inv.SmallestVolume()
-	if !isDeclared || s.Input.Settings.Has("disk") || s.Input.ServiceID != "" && s.Input.ServiceID != inv.Service {
+	if !isDeclared || in.Settings.Has("disk") || in.ServiceID != "" && in.ServiceID != inv.Service {
 		return volume, false
 	}
 	return volume, slices.ContainsFunc(inv.ServiceOptions, func(o inventory.Setting) bool {
 		most, _ := units.ParseBytes(o.Value)
 		return o.Key == "disk.max" && most > volume.Bytes
 	})
-}
-
-// StartingSizeGaps returns the gap of a percentage in [UsedKey] that was taken to be of the starting size. On disks that have grown, it
-// stands for more data, which is closer to their maximum.
-func (in *Input) StartingSizeGaps() []gap.Gap {
-	if !in.used.isOfStartingSize {
-		return nil
-	}
-	size := format.Disk(format.Binary, in.used.disk)
-	return []gap.Gap{{
-		Missing: "the size of today's disks", Next: gap.Set("", "disk=SIZE"), About: gap.Usage | gap.Capacity, Small: true, OfToday: true,
-		If:   fmt.Sprintf("if the disks still have %s", size),
-		Says: fmt.Sprintf("This assumes that the disks still have their starting size of %s. If they have grown, set disk.", size),
-	}}
 }

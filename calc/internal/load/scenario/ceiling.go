@@ -16,9 +16,6 @@ import (
 // or else the full disk.
 func (c *Cluster) Ceiling() usage.Ceiling { return c.Service.ceiling(c.Description) }
 
-// ServiceCeiling returns the threshold of the scenario's service, or the zero value.
-func (s *Scenario) ServiceCeiling() usage.Ceiling { return s.diskLimits().Ceiling }
-
 func (svc *Service) ceiling(d *cluster.Description) (ceiling usage.Ceiling) {
 	if svc.Offer == nil || !svc.HasDisks() {
 		return ceiling
@@ -72,10 +69,10 @@ func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 func (s *Scenario) ManagesStorage(service string) bool {
 	there := &Scenario{Input: s.Input}
 	there.Input.ServiceID = cmp.Or(service, s.Input.ServiceID)
-	offer := there.Offer()
+	offer := there.Input.service()
 	if offer == nil {
 		return false
 	}
-	request := there.requestFor(core.Input{})
+	request := there.Offer().requestFor(core.Input{})
 	return offer.AlwaysTiered || request.Limits().Scope == provider.NoStorage
 }

@@ -78,10 +78,10 @@ func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
 			topics = append(topics, p.Topic)
 		}
 	}
-	if topics == nil || s.Offer() == nil {
+	if topics == nil || s.Input.service() == nil {
 		return nil
 	}
-	if request := s.requestFor(core.Input{}); request.Limits().Scope != provider.ReservedStorage {
+	if request := s.Offer().requestFor(core.Input{}); request.Limits().Scope != provider.ReservedStorage {
 		return nil
 	}
 	return topics

@@ -58,7 +58,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 			c.Typed = append(c.Typed, p)
 		case p.Is("for"):
 			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
-		case s.isUnreadOption(p):
+		case s.Input.isUnreadOption(p):
 			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
 		case isOption && s.Input.ServiceID == "" && s.Input.Inventory.Service == "":
 			hint := "select a service, or remove it"
@@ -90,7 +90,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 	if offer := c.Service.Offer; offer != nil && !offer.Fills && !c.Typed.Has("volumes") {
 		cluster.JoinDirs(c.Description) // a managed broker has one disk
 	}
-	if s.Input.DiskUsed() != "" { // that includes the service's own space
+	if s.Today().DiskUsed() != "" { // that includes the service's own space
 		c.Service.Limits.Overhead = 0
 	}
 	c.Assumed = slices.Concat(s.Input.Assumed, c.Service.Assumptions())
@@ -138,7 +138,7 @@ func (c *Cluster) ShareStorage() {
 
 // useOwnSpace puts the space that the service uses itself on each disk, as other data. A measured usage includes it.
 func (svc *Service) useOwnSpace(s *Scenario, d *cluster.Description) {
-	if own := svc.Limits.Overhead; own > 0 && s.Input.DiskUsed() == "" {
+	if own := svc.Limits.Overhead; own > 0 && s.Today().DiskUsed() == "" {
 		cluster.UseOnEachDisk(d, own)
 	}
 	svc.Limits.Overhead = 0

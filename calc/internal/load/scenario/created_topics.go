@@ -54,7 +54,7 @@ func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, has
 			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
 		}
 	}
-	if offer := s.Offer(); offer != nil && hasDefaults {
-		(&Service{Offer: offer, Options: s.serviceOptions()}).applyToCreated(d, t)
+	if offer := s.Input.service(); offer != nil && hasDefaults {
+		(&Service{Offer: offer, Options: s.Input.serviceOptions()}).applyToCreated(d, t)
 	}
 }

@@ -92,17 +92,17 @@ func (s *Scenario) TopicNames() map[string]bool {
 }
 
 // OnlyDeclares reports whether the files are manifests or configs, without any output of a running cluster.
-func (s *Scenario) OnlyDeclares() bool {
-	if !s.Input.Inventory.OnlyDeclares() {
+func (in *Input) OnlyDeclares() bool {
+	if !in.Inventory.OnlyDeclares() {
 		return false
 	}
-	extracts, err := s.Extracts()
-	return err == nil && s.onlyConfigures(extracts)
+	extracts, err := in.Extracts()
+	return err == nil && in.onlyConfigures(extracts)
 }
 
 // onlyConfigures reports whether the files, which have some extracts, show nothing but settings.
-func (s *Scenario) onlyConfigures(extracts []inventory.Source) bool {
-	return !s.Input.HasRows && !s.Input.Inventory.Measures() &&
+func (in *Input) onlyConfigures(extracts []inventory.Source) bool {
+	return !in.HasRows && !in.Inventory.Measures() &&
 		!slices.ContainsFunc(extracts, func(f inventory.Source) bool { return !extract.Settings.Is(f.Data) })
 }
 

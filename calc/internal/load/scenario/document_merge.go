@@ -16,13 +16,13 @@ import (
 
 // editsOf separates the settings that would place existing replicas anew, and returns them as edits. Invalid ones stay settings,
 // so that they are reported.
-func (s *Scenario) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.Edits) {
-	if !s.KeepsReplicas() {
+func (in *Input) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.Edits) {
+	if !in.KeepsReplicas() {
 		return edits, settings
 	}
 	edits.Kept, edits.Counts = map[string]bool{}, map[string]cluster.Counts{}
 	today := map[string]link.Pairs{}
-	for _, row := range s.Input.Document.Topics {
+	for _, row := range in.Document.Topics {
 		if len(row.Today) > 0 {
 			edits.Kept[row.Label()], today[row.Label()] = true, row.Today
 		}
@@ -49,8 +49,8 @@ func (s *Scenario) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.
 func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (problems []*cluster.Problem) {
 	options := s.Input.Document.Cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
-	isOfInstance := f.dirSize == 0 && !s.HasBrokerDisks()                                                          // the merge has left that disk out, because no broker has it
-	if valueOf(s.Input.Settings, "disk") == diskPerBroker(*s.Input.Document) && !s.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
+	isOfInstance := f.dirSize == 0 && !s.Offer().HasBrokerDisks()                                                        // the merge has left that disk out, because no broker has it
+	if valueOf(s.Input.Settings, "disk") == diskPerBroker(*s.Input.Document) && !s.Input.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
 		f.sizeDisks(d, options.Get("disk"))
 		cluster.SizeTypedDirs(d)
 	}
@@ -69,20 +69,20 @@ func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (p
 	for _, p := range f.problems {
 		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
 	}
-	return slices.Concat(problems, s.unknownRetentions(d), s.unresolvedPeak(d))
+	return slices.Concat(problems, s.Input.unknownRetentions(d), s.Input.unresolvedPeak(d))
 }
 
 // unresolvedPeak reports an argument such as peak=3x if the files have a topic that is no row. Only a row resolves the factor, so
 // that topic would have no daily peak.
-func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
+func (in *Input) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	const key = "topic.peak"
-	factor := valueOf(s.Input.arguments, key)
-	if factor == "" || s.KeepsReplicas() || new(core.Input).Set(key, factor) == nil {
+	factor := valueOf(in.arguments, key)
+	if factor == "" || in.KeepsReplicas() || new(core.Input).Set(key, factor) == nil {
 		return nil
 	}
 	for _, t := range d.Topics {
-		isRow := slices.ContainsFunc(s.Input.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !s.Input.arguments.HasFor(t.Name, key) {
+		isRow := slices.ContainsFunc(in.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
+		if !isRow && cluster.IsUserTopic(&t) && !in.arguments.HasFor(t.Name, key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}
@@ -92,12 +92,12 @@ func (s *Scenario) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 
 // unknownRetentions asks for today's retention time where a plan sets a new one, and only the size says how much is written.
 // Otherwise the new time would explain that size, and the disks would seem to stay as full as they are.
-func (s *Scenario) unknownRetentions(d *cluster.Description) (problems []*cluster.Problem) {
+func (in *Input) unknownRetentions(d *cluster.Description) (problems []*cluster.Problem) {
 	inferred := map[string]bool{}
 	for _, size := range cluster.Sizes(d) {
 		inferred[size.Topic] = size.Applies() && size.Bytes > 0
 	}
-	for _, row := range s.Input.Document.Topics {
+	for _, row := range in.Document.Topics {
 		if name := row.Label(); inferred[name] && replacesUnknownRetention(row) {
 			text := fmt.Sprintf("the files do not show the retention time that topic %s has today; set %s, or its throughput", name, cluster.MeasuredRetention)
 			problems = append(problems, &cluster.Problem{Text: text, Topic: name, Setting: cluster.MeasuredRetention})

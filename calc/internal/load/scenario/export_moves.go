@@ -6,13 +6,11 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/placement"
-	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -38,7 +36,7 @@ type Reassignment struct {
 func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
 	now := s.mergeAll(false).Description
 	isReal := cluster.NamesBrokers(now)
-	r.Planned = isReal && cluster.Reassigns(now) && s.HasBrokerDisks()
+	r.Planned = isReal && cluster.Reassigns(now) && s.Offer().HasBrokerDisks()
 	if today == nil {
 		r.Needed = isReal && cluster.Reassigns(now)
 		return r
@@ -90,17 +88,6 @@ func growsDisks(was, is usage.Cluster) bool {
 	})
 }
 
-// HasBrokerDisks reports whether the customer of the scenario's service, if it has one, chooses the disks of each broker.
-// Any other service also places the replicas itself.
-func (s *Scenario) HasBrokerDisks() bool {
-	offer := s.Offer()
-	if offer == nil {
-		return true
-	}
-	request := s.requestFor(core.Input{})
-	return request.Limits().Scope == provider.BrokerStorage && !offer.AlwaysTiered
-}
-
 // MinInSync is what is known about the min.insync.replicas of a topic that exists.
 type MinInSync struct {
 	Value     int  // 0 if it is unknown
@@ -115,7 +102,7 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.E
 		n, _ := strconv.Atoi(text) // 0 if it is not set
 		return n
 	}
-	today, ownStated := s.Today(name), ""
+	today, ownStated := s.Today().Topic(name), ""
 	if name != "" {
 		ownStated = valueFor(stated, name, key)
 	}

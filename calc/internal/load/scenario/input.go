@@ -124,7 +124,7 @@ func (in *Input) readFiles() {
 		if read == nil {
 			read = inventory.Read
 		}
-		in.split = in.splitFiles()
+		in.split = in.Split()
 		in.Inventory = in.split.Inventory(ReadOptions(in.Settings), read)
 	}
 	if in.filed = in.filed.For(in.Inventory); in.cache == nil {

@@ -22,7 +22,7 @@ type changedDirs struct {
 
 	isChange bool                   // see [cluster.Edits.ChangesDirs]
 	kept     []placement.BrokerSpec // see [cluster.Edits.Disks]
-	newDisk  units.Bytes            // see [Scenario.AssumedDisk]
+	newDisk  units.Bytes            // see [Change.AssumedDisk]
 }
 
 // noteChangedDirs records what the files and the settings of a change do to the disks of its baseline.
@@ -57,7 +57,7 @@ func (s *Scenario) KeepingDisks() *Scenario {
 		in.dirs.from, in.dirs.isChange = nil, true
 		in.Settings = s.withOneDirCount(before)
 	})
-	offer := s.Offer()
+	offer := s.Input.service()
 	joinsDirs := offer != nil && !offer.Fills && !changed.Input.Settings.Has("volumes") // a managed broker has one disk
 	if s.Input.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
 		return changed
@@ -97,7 +97,7 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 }
 
 // AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
-func (s *Scenario) AssumedDisk() units.Bytes { return s.Input.dirs.newDisk }
+func (c *Change) AssumedDisk() units.Bytes { return c.dirs.newDisk }
 
 // EmptiedDirs returns the log directories with listed replicas that a change removes.
 func (s *Scenario) EmptiedDirs() []string {
@@ -108,4 +108,4 @@ func (s *Scenario) EmptiedDirs() []string {
 }
 
 // KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.
-func (s *Scenario) KeepsDisks() bool { return s.Input.dirs.kept != nil }
+func (c *Change) KeepsDisks() bool { return c.dirs.kept != nil }

@@ -50,7 +50,7 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 }
 
 func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
-	if !s.HasMeasuredSizes() && !s.hasDescription() {
+	if !s.Today().HasMeasuredSizes() && !s.Input.hasDescription() {
 		return nil
 	}
 	sizes := map[string]*measured.Size{}
@@ -58,14 +58,6 @@ func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
 		sizes[size.Topic] = size
 	}
 	return sizes
-}
-
-// HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
-func (s *Scenario) HasMeasuredSizes() bool {
-	inTable := func(t inventory.Topic) bool {
-		return slices.ContainsFunc(t.Settings, func(v inventory.Setting) bool { return keyset.Measurement.Has(v.Key) })
-	}
-	return len(s.Input.Inventory.Sizes) > 0 || setsSize(s.Input.Settings) || slices.ContainsFunc(s.Input.Inventory.Topics, inTable)
 }
 
 // HasThroughput reports whether the topic's throughput is specified or inferred.
@@ -111,12 +103,12 @@ func (t *Topic) FromToday(variant core.Scenario) core.Scenario {
 
 // readBareListing returns the one partition of an ls -l that does not name its directory, or nil. Beside files with topics, nothing
 // says whose partition that is.
-func (s *Scenario) readBareListing() *estimate.Cluster {
+func (in *Input) readBareListing() *estimate.Cluster {
 	isListing := func(f inventory.File) bool { return f.Format == kafkaconf.FormatListing && f.Segments }
-	if s.Input.filesListTopics() || s.Input.HasRows || !slices.ContainsFunc(s.Input.Inventory.Files, isListing) {
+	if in.filesListTopics() || in.HasRows || !slices.ContainsFunc(in.Inventory.Files, isListing) {
 		return nil
 	}
-	o, err := s.Split().Scan(nil, ReadOptions(s.Input.Settings), s.Input.Read, false)
+	o, err := in.Split().Scan(nil, ReadOptions(in.Settings), in.Read, false)
 	if err != nil || len(o.Cluster.Topics) != 1 || o.Cluster.Topics[0].Name != observe.UnnamedTopic {
 		return nil // the question reports the file
 	}

@@ -14,9 +14,9 @@ import (
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
 	if s.merged[0] == nil || s.Input.filed.IsLent() { // [Input.Scenario], a caller of [Scenario.EditInPlace] or another program may still change it
-		return s.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
+		return s.Input.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
 	}
-	return s.withWarnings(s.merged.of(oneTopic)())
+	return s.Input.withWarnings(s.merged.of(oneTopic)())
 }
 
 // inputOfAll returns the arguments of that merge.
@@ -26,7 +26,7 @@ func (s *Scenario) inputOfAll(oneTopic bool) (cluster.Input, cluster.Options) {
 		o.OfTopic, o.Select = link.IsTopicSetting, func(d *cluster.Description) int { return new(Topic).choose(s, d) }
 	}
 	if !oneTopic || !s.Input.KafkaDefaults {
-		o.Defaults = s.serviceDefaults(&Service{}, s.serviceOptions())
+		o.Defaults = s.serviceDefaults(&Service{}, s.Input.serviceOptions())
 	}
 	return s.inputOf(without(s.Input.Settings, isServiceOption), o)
 }
@@ -46,4 +46,4 @@ func (s *Scenario) EditInPlace() {
 }
 
 // Filed returns the merged files, which the scenario shares with its variants.
-func (s *Scenario) Filed() *cluster.Filed { return s.Input.filed }
+func (in *Input) Filed() *cluster.Filed { return in.filed }

@@ -122,7 +122,7 @@ func (s *Scenario) mayBeTiered() bool {
 	turnsOn := func(setting inventory.Setting) bool {
 		return setting.Key == key && strings.EqualFold(setting.Value, "true")
 	}
-	described := s.Input.checks.tieredTopics != "" || s.Input.Defaults != nil || s.hasDescription()
+	described := s.Input.checks.tieredTopics != "" || s.Input.Defaults != nil || s.Input.hasDescription()
 	return described || s.Given(key) != nil || slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, turnsOn)
 	})

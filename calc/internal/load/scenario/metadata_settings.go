@@ -12,16 +12,16 @@ import (
 )
 
 // MetadataSettings returns the configs that the user has specified for __remote_log_metadata, without its name.
-func (s *Scenario) MetadataSettings() (own conf.Edits) {
-	for _, p := range s.Input.Settings {
+func (in *Input) MetadataSettings() (own conf.Edits) {
+	for _, p := range in.Settings {
 		if p.Topic == core.MetadataTopicName {
 			own = own.With(p.Key, p.Value)
 		}
 	}
-	if s.Input.stated == nil {
+	if in.stated == nil {
 		return own
 	}
-	for _, row := range link.TieredList.Parse(s.Input.checks.tieredTopics) {
+	for _, row := range link.TieredList.Parse(in.checks.tieredTopics) {
 		if strings.TrimSpace(row[link.NameColumn]) == core.MetadataTopicName {
 			own = link.Override(link.PairsOf(own), link.TieredList.Settings(row)).Edits()
 		}
@@ -30,12 +30,12 @@ func (s *Scenario) MetadataSettings() (own conf.Edits) {
 }
 
 // hasMetadataProperty reports whether [effect.MetadataRetention] is from a broker's file. A typed one stands for the topic's own value.
-func (s *Scenario) hasMetadataProperty() bool {
-	if s.Input.HasMainTopic {
-		return s.Input.checks.origins.Lists(link.Inherited, effect.MetadataRetention)
+func (in *Input) hasMetadataProperty() bool {
+	if in.HasMainTopic {
+		return in.checks.origins.Lists(link.Inherited, effect.MetadataRetention)
 	}
 	isProperty := func(b inventory.Setting) bool { return b.Key == effect.MetadataRetention }
-	return !s.Input.Settings.Has(effect.MetadataRetention) && slices.ContainsFunc(s.Input.Inventory.Broker, isProperty)
+	return !in.Settings.Has(effect.MetadataRetention) && slices.ContainsFunc(in.Inventory.Broker, isProperty)
 }
 
 // WithoutMetadataSettings removes the settings of __remote_log_metadata from an input.

@@ -167,7 +167,7 @@ func (s *Scenario) hasOnlyCounts() bool {
 	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
 	isOther := func(p conf.Edit) bool { return !slices.Contains(counts, p.Key) }
 	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && !s.Input.hasFurtherValues && s.Input.AddDir == ""
-	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.PathsWithoutSizes() == nil
+	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.Offer().PathsWithoutSizes() == nil
 }
 
 // InferredFrom returns the settings that no named topic uses, if a topic without a name exists only for them.
@@ -206,13 +206,13 @@ func (s *Scenario) withTypedRetention() *Scenario {
 
 // mayDescribeNewTopic reports whether the brokers' settings may be those of a new topic, beside some that files only measure. A setting with
 // the name of one of those is about that topic, and a change is about all of them unless the new one has a load.
-func (s *Scenario) mayDescribeNewTopic(measured []cluster.Topic) bool {
+func (in *Input) mayDescribeNewTopic(measured []cluster.Topic) bool {
 	namesOne := func(p conf.Edit) bool {
 		return p.Topic != "" && slices.ContainsFunc(measured, func(t cluster.Topic) bool { return t.Name == p.Topic })
 	}
-	hasLoad := slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool { return p.Topic == "" && notation.IsLoad(p) })
+	hasLoad := slices.ContainsFunc(in.Settings, func(p conf.Edit) bool { return p.Topic == "" && notation.IsLoad(p) })
 	if hasLoad {
-		return !slices.ContainsFunc(s.Input.changes, namesOne)
+		return !slices.ContainsFunc(in.changes, namesOne)
 	}
-	return s.Input.changes == nil && !slices.ContainsFunc(s.Input.Settings, namesOne)
+	return in.changes == nil && !slices.ContainsFunc(in.Settings, namesOne)
 }

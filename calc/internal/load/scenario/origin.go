@@ -30,7 +30,7 @@ const (
 type StatedTopic struct {
 	link.FurtherTopic
 	Shared conf.Edits // the user's settings for the brokers and all topics
-	Today  Today
+	Today  TopicToday
 	Runs   bool // the scenario's files show it on a running cluster
 }
 
@@ -117,10 +117,10 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	if s.base != nil {
 		corrected = s.base.SettingsSince(s)
 	}
-	isUnchanged := func(today Today, p conf.Edit) bool {
+	isUnchanged := func(today TopicToday, p conf.Edit) bool {
 		return HasValue(today.Brokers, p) && !corrected.HasFor(p.Topic, p.Key)
 	}
-	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today(""), p) })
+	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today().Topic(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
 	for _, t := range l.Topics {
 		if s.Input.IsDiskUsage(t.Name) {
@@ -130,10 +130,10 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 			t.Settings = t.Settings.Without("partitions")
 		}
 		if runs[t.Name] {
-			s.restateCount(&t, "partitions", read[t.Name].Partitions)
-			s.restateCount(&t, "replication.factor", read[t.Name].Replication)
+			s.Input.restateCount(&t, "partitions", read[t.Name].Partitions)
+			s.Input.restateCount(&t, "replication.factor", read[t.Name].Replication)
 		}
-		today := s.Today(t.Name)
+		today := s.Today().Topic(t.Name)
 		_, typed := link.SplitSettings(t.Settings) // the merge gives each topic the user's broker settings
 		changed := without(typed.Edits(), func(p conf.Edit) bool { return isUnchanged(today, p) })
 		topics = append(topics, StatedTopic{FurtherTopic: t, Shared: slices.Concat(forAll, changed), Today: today, Runs: runs[t.Name]})
@@ -162,8 +162,8 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
 // that exist, even if a plan has fewer.
-func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
-	if count != nil && !s.Input.Settings.Has(key) && !s.Input.Settings.HasFor(t.Name, key) {
+func (in *Input) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
+	if count != nil && !in.Settings.Has(key) && !in.Settings.HasFor(t.Name, key) {
 		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
 	}
 }
@@ -172,5 +172,5 @@ func (s *Scenario) restateCount(t *link.FurtherTopic, key string, count *invento
 func (s *Scenario) LinkTopic(name string) StatedTopic {
 	rows := cmp.Or(s.Input.stated.changed, s.Input.stated)
 	_, shared := link.SplitSettings(rows.settings)
-	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared.Edits(), Today: s.Today(name)}
+	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared.Edits(), Today: s.Today().Topic(name)}
 }

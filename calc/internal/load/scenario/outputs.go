@@ -18,10 +18,8 @@ import (
 
 // This file has what the outputs in the files leave open.
 
-// Split returns the scenario's files with each paste split into its outputs.
-func (s *Scenario) Split() *observe.Files { return s.Input.splitFiles() }
-
-func (in *Input) splitFiles() *observe.Files {
+// Split returns the files with each paste split into its outputs.
+func (in *Input) Split() *observe.Files {
 	sources := cluster.Sources(in.Files)
 	if in.split != nil && in.split.AreOf(sources) {
 		return in.split
@@ -30,8 +28,8 @@ func (in *Input) splitFiles() *observe.Files {
 }
 
 // hasDescription reports whether a file describes a cluster. The inventory has the others, with an entry for each output.
-func (s *Scenario) hasDescription() bool {
-	return slices.ContainsFunc(s.Input.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
+func (in *Input) hasDescription() bool {
+	return slices.ContainsFunc(in.Files, func(f cluster.File) bool { return cluster.IsDescription(f.Data) })
 }
 
 // InFile names some lines, or else their file. Standard input and pasted text need no name.

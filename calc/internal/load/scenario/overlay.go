@@ -31,7 +31,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 	old := DeclaredIn(baseline.Input.Inventory.Files)
 	added := DeclaredIn(without(s.Input.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
 	if len(added.Broker) > 0 {
-		o.keep("the broker configuration", s.missingKeys(baseline.Input.Inventory.Broker, added.Broker))
+		o.keep("the broker configuration", s.Input.missingKeys(baseline.Input.Inventory.Broker, added.Broker))
 	}
 	o.Kept = append(o.Kept, s.KeptPools(baseline)...)
 	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
@@ -42,7 +42,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 		o.Kept = append(o.Kept, fmt.Sprintf("the added files lack topic %s, so it stays as in the baseline; %s", name, useBefore))
 		return o
 	}
-	missing := s.missingKeys(topic.Settings, now.Keys)
+	missing := s.Input.missingKeys(topic.Settings, now.Keys)
 	if f := now.File.Format; f != was.File.Format || f != kafkaconf.FormatTerraform && f != kafkaconf.FormatTopics {
 		o.keep("topic "+name, missing)
 		return o
@@ -65,10 +65,10 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 }
 
 // missingKeys returns the keys of the simulated settings that neither the added files nor the user's settings have.
-func (s *Scenario) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
+func (in *Input) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := core.SettingOf(v.Key)
-		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !s.Input.Settings.Has(v.Key, row.Key) {
+		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !in.Settings.Has(v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}

@@ -76,9 +76,9 @@ func replaces(own, shared conf.Edit) bool {
 }
 
 // Overridden returns the keys of the settings without a name that reach no topic of a question.
-func (s *Scenario) Overridden(o Omissions) (keys []string) {
+func (in *Input) Overridden(o Omissions) (keys []string) {
 	var topics []string
-	unreached := without(s.Input.Settings, func(p conf.Edit) bool { // of the broker configs that topics inherit
+	unreached := without(in.Settings, func(p conf.Edit) bool { // of the broker configs that topics inherit
 		_, synonym, _ := unnamedRow(p)
 		return synonym == nil
 	})
@@ -91,15 +91,15 @@ func (s *Scenario) Overridden(o Omissions) (keys []string) {
 			})
 		}
 	}
-	left := overriddenByAll(s.Input.Settings, topics)
+	left := overriddenByAll(in.Settings, topics)
 	if topics != nil {
 		left = append(left, without(unreached, func(p conf.Edit) bool { return slices.Contains(left, p) })...)
 	}
 	if o.Selected >= 0 {
-		left = append(left, without(overriddenByAll(s.Input.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p conf.Edit) bool { return !s.Input.isOfSelected(p.Key) })...)
+		left = append(left, without(overriddenByAll(in.Settings, []string{o.Description.Topics[o.Selected].Name}), func(p conf.Edit) bool { return !in.isOfSelected(p.Key) })...)
 	}
 	for _, p := range left {
-		if !slices.Contains(s.Input.arguments, p) { // the rows of a plan repeat it
+		if !slices.Contains(in.arguments, p) { // the rows of a plan repeat it
 			keys = append(keys, p.Key)
 		}
 	}
@@ -128,8 +128,8 @@ func (in *Input) isOfSelected(key string) bool {
 }
 
 // LeftOut returns the topics that a throughput without a name does not reach in a question about one, and that have no data.
-func (s *Scenario) LeftOut(o Omissions) (topics []string) {
-	if o.Selected < 0 || !s.Input.Settings.Has("topic.produce", "produce") {
+func (in *Input) LeftOut(o Omissions) (topics []string) {
+	if o.Selected < 0 || !in.Settings.Has("topic.produce", "produce") {
 		return nil
 	}
 	for i := range o.Description.Topics {

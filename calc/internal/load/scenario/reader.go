@@ -64,7 +64,7 @@ func (r *reader) load() *Scenario {
 func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	r := &reader{in: s.Input, baseline: s}
 	settings := r.readChange(files, typed)
-	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.replacedBy(settings)), settings...), s.Input.Inventory.Service)
+	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.Input.replacedBy(settings)), settings...), s.Input.Inventory.Service)
 	r.in.changes = settings
 	if r.in.HasRows && r.in.stated != nil {
 		r.in.stated = r.in.stated.with(settings, without(s.Input.Settings, func(p conf.Edit) bool { return !isForAllTopics(p) }))
@@ -129,20 +129,20 @@ func inAnyScope(p conf.Edit) target {
 }
 
 // replacedBy returns a function that reports whether some new settings replace an old one.
-func (s *Scenario) replacedBy(settings conf.Edits) func(old conf.Edit) bool {
+func (in *Input) replacedBy(settings conf.Edits) func(old conf.Edit) bool {
 	keys, ofAllRows := map[target]bool{}, map[string]bool{}
 	for _, p := range settings {
 		set := inAnyScope(p)
 		if keys[set] = true; p.Topic != "" {
 			continue
 		}
-		if !s.Input.SelectionNeedsNoName {
-			keys[target{s.Input.Selected, set.key}] = true
+		if !in.SelectionNeedsNoName {
+			keys[target{in.Selected, set.key}] = true
 		}
-		if len(s.Input.Topics) == 1 && s.Input.typedTopics.names != nil { // it needs no selection
-			keys[target{s.Input.Topics[0], set.key}] = true
+		if len(in.Topics) == 1 && in.typedTopics.names != nil { // it needs no selection
+			keys[target{in.Topics[0], set.key}] = true
 		}
-		if s.Input.HasRows && isForAllTopics(p) {
+		if in.HasRows && isForAllTopics(p) {
 			ofAllRows[set.key] = true
 		}
 	}

@@ -92,9 +92,9 @@ func limitReading(p conf.Edit) string {
 }
 
 // LimitReading returns the clause for the name that has set the usage limit, or "" if that name has one meaning.
-func (s *Scenario) LimitReading() string {
-	for _, p := range slices.Concat(conf.Edits{s.Input.words.limit}, s.Input.words.statedLimits) {
-		if p.Key != "" && p.Value == valueOf(s.Input.Settings, link.MaxUsage) { // otherwise it has been replaced since
+func (in *Input) LimitReading() string {
+	for _, p := range slices.Concat(conf.Edits{in.words.limit}, in.words.statedLimits) {
+		if p.Key != "" && p.Value == valueOf(in.Settings, link.MaxUsage) { // otherwise it has been replaced since
 			return limitReading(p)
 		}
 	}
@@ -140,14 +140,14 @@ func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
 
 // ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
 // the brokers' default.
-func (s *Scenario) ReplacedRetentions() (topics []string) {
-	typed := conf.RetentionMs.ToText(valueOf(s.Input.Settings, "retention.ms"))
+func (in *Input) ReplacedRetentions() (topics []string) {
+	typed := conf.RetentionMs.ToText(valueOf(in.Settings, "retention.ms"))
 	wanted, err := units.ParseMillis(typed.Value)
-	if err != nil || len(s.Input.Inventory.Sizes) == 0 {
+	if err != nil || len(in.Inventory.Sizes) == 0 {
 		return nil
 	}
-	for i := range s.Input.Inventory.Topics {
-		t := &s.Input.Inventory.Topics[i]
+	for i := range in.Inventory.Topics {
+		t := &in.Inventory.Topics[i]
 		if value, _ := valueInFile(t, typed.Key); value != "" && value != strconv.FormatInt(int64(wanted), 10) {
 			topics = append(topics, t.Name)
 		}

@@ -51,18 +51,18 @@ func (s *Scenario) Link() (l Link, warnings []string, err error) {
 		for _, o := range inv.ServiceOptions {
 			l.Shared = l.Shared.With(o.Key, o.Value)
 		}
-		if start, mayHaveGrown := s.startingSize(); mayHaveGrown { // a link cannot tell it from today's size
+		if start, mayHaveGrown := s.Input.startingSize(); mayHaveGrown { // a link cannot tell it from today's size
 			c.Warnings = append(c.Warnings, fmt.Sprintf("%s is only the starting size of the disks; if autoscaling has enlarged them, use today's size", start))
 		}
 	}
-	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count && s.Volumes() == 1 { // its total would say that it is one volume
+	if p, isOne := s.OneVolume(); isOne && p.Volumes == p.Count && s.Offer().Volumes() == 1 { // its total would say that it is one volume
 		l.Shared = l.Shared.With("disk", p.Text())
 	}
 	if end := cluster.EndOfSeries(c.Description); end.At > 0 {
 		c.Warnings = append(c.Warnings, end.Text())
 	}
 	l.addOrigins(s, c.Description.Topics[selected].Name)
-	if s.hasMetadataProperty() {
+	if s.Input.hasMetadataProperty() {
 		main := &l.Topics[max(0, slices.IndexFunc(l.Topics, func(t link.FurtherTopic) bool { return t.Name == c.Description.Topics[selected].Name }))]
 		main.Origins = main.Origins.Listing(link.Inherited, effect.MetadataRetention)
 	}
@@ -98,7 +98,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}
 		}
-		today := s.Today(t.Name)
+		today := s.Today().Topic(t.Name)
 		for _, p := range today.reported {
 			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && HasValue(t.Settings.Edits(), p) {
 				keys[kafkaconf.OriginUnclear] = append(keys[kafkaconf.OriginUnclear], p.Key)

@@ -2,257 +2,168 @@ package scenario
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"slices"
-	"strconv"
-	"strings"
-	"sync"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/conf/keyset"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/estimate"
-	"github.com/partsize/partsize/calc/internal/model/snapshot"
-	"github.com/partsize/partsize/calc/internal/parse/sheet"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/kafkaconf"
-	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
 )
 
-// Today is the config that files show for an existing topic. The zero Today says that nothing is known.
+// Today is what the input says about the running cluster: how full its disks are, how fast they grow, and what its topics have. All
+// changes and fixes of a cluster have the same account of its used space.
 type Today struct {
-	Name      string     // "" if the files do not name the topic
-	Overrides conf.Edits // with partitions and replication.factor
-	Complete  bool       // the running cluster has listed all overrides, so the topic has no other
-	Brokers   conf.Edits // under the brokers' keys
-	// HasInherited reports that Overrides are from kafka-topics.sh, which also lists the values that are set on the brokers.
-	HasInherited bool
+	used     *diskUsage
+	growth   usage.DailyGrowth // see [Goals.Growth]
+	isSteady bool              // see [Goals.SteadyToday]
+	files    *inventory.Inventory
+	settings conf.Edits
+	topic    func(name string) TopicToday
 
-	// reported are the topic's settings that no user has chosen for it, and that Overrides may lack. They are from any output of the
-	// cluster, or are broker configs with the name of a topic config, such as min.insync.replicas.
-	reported conf.Edits
+	isCompared bool
+	addDir     string                              // the value of [cluster.AddDirKey] before any change
+	merged     func(oneTopic bool) *cluster.Merged // the cluster before any change
 }
 
-// outputFormats are those in which a cluster reports its topics.
-var outputFormats = []kafkaconf.Format{kafkaconf.FormatTopics, kafkaconf.FormatDescribe, kafkaconf.FormatBrokerLog, snapshot.Format}
-
-// Input returns the values that are known to apply. The brokers' defaults are among them only if no unknown override can hide them.
-func (t Today) Input() core.Input {
-	brokers := without(t.Brokers, func(p conf.Edit) bool {
-		row, _, _ := core.SettingOf(p.Key)
-		return !t.Complete && !row.Broker
-	})
-	return core.InputOf(slices.Concat(brokers, t.Overrides))
-}
-
-// Add records a value. It ignores Partsize's own keys, such as a throughput.
-func (t *Today) Add(key, value string) {
-	switch row, synonym, known := core.SettingOf(key); {
-	case !known || row.Own && len(row.Inherits) == 0:
-	case synonym != nil || row.Broker:
-		t.Brokers = append(t.Brokers.Without(key), conf.Edit{Key: key, Value: value})
-	default:
-		t.Overrides = append(t.Overrides.Without(key), conf.Edit{Key: key, Value: value})
+// Today returns that of the scenario, which may be nil.
+func (s *Scenario) Today() Today {
+	if s == nil {
+		return Today{used: new(diskUsage)}
+	}
+	before := s.unchanged()
+	return Today{
+		used: &s.Input.used, growth: s.Goals.Growth, isSteady: s.Goals.SteadyToday, files: s.Input.Inventory, settings: s.Input.Settings,
+		topic: s.topicToday, isCompared: s.Input.IsCompared(), addDir: before.Input.AddDir, merged: before.mergeAll,
 	}
 }
 
-// Today returns what the files show of a topic. A link remembers that from the files that were pasted.
-func (s *Scenario) Today(topic string) Today {
-	if s.Input.stated == nil {
-		return s.today(topic)
+// Topic returns what the files show of a topic.
+func (t Today) Topic(name string) TopicToday { return t.topic(name) }
+
+// Brokers returns the number of brokers in the baseline of a comparison, or 0 without one.
+func (t Today) Brokers() int {
+	if !t.isCompared {
+		return 0
 	}
-	t := s.Input.stated.topic(topic)
-	today := parseToday(t.Origins.Get(link.Today))
-	isUnnamed := t.Name == s.Input.Selected && s.Input.stated.settings.Get("topic.name") == ""
-	if today.Name != "" && today.Name != t.Name && !isUnnamed { // it has been renamed
-		return Today{}
-	}
-	return today
+	return len(cluster.BrokersOf(t.merged(false).Description).Brokers)
 }
 
-// TodayIn returns the look-up of [Today] by topic name. The running cluster outranks a manifest, which may not have been applied.
-// A spreadsheet is a plan, and a broker's log shows a topic as it was created, so neither counts.
-func TodayIn(inv *inventory.Inventory) func(topic string) Today {
-	formats, topics := map[string]kafkaconf.Format{}, map[string]*inventory.Topic{}
-	var listed map[string]map[string]string
-	var isExact map[string]bool
-	var scanned *estimate.Cluster
-	described := map[string]kafkaconf.Topic{} // by kafka-topics.sh
-	index := sync.OnceFunc(func() {
-		for _, f := range inv.Files {
-			formats[f.Name] = f.Format
-			if f.Format == snapshot.Format {
-				scanned = cluster.Observed(inv)
-			} else if f.Format == kafkaconf.FormatTopics && f.Document != nil && f.Document.Config != nil {
-				for _, t := range f.Document.Config.Read.Topics {
-					described[t.Name] = t
-				}
-			}
-		}
-		for i := range inv.Topics {
-			topics[inv.Topics[i].Name] = &inv.Topics[i]
-		}
-		listed, isExact = listedOverrides(inv)
-	})
-	return func(name string) Today {
-		index()
-		if topics[""] != nil && len(topics) == 1 {
-			name = ""
-		}
-		today := Today{Name: name}
-		for _, s := range inv.Settings(topics[name]) {
-			isPast := formats[s.File] == kafkaconf.FormatBrokerLog && link.IsTopicSetting(s.Key)
-			looksOverridden := link.IsTopicSetting(s.Key) && (s.Origin == kafkaconf.OriginInherited || slices.Contains(inv.Broker, s))
-			if formats[s.File] != sheet.Format && !isPast && !looksOverridden {
-				today.Add(s.Key, s.Value)
-			}
-			if looksOverridden || link.IsTopicSetting(s.Key) && slices.Contains(outputFormats, formats[s.File]) {
-				today.reported = today.reported.With(s.Key, s.Value)
-			} else if link.IsTopicSetting(s.Key) { // it replaces the brokers' value
-				today.reported = today.reported.Without(s.Key)
-			}
-		}
-		if overrides, ok := listed[name]; ok {
-			today.Complete, today.Overrides = true, today.Overrides.Only("partitions", "replication.factor")
-			for _, key := range slices.Sorted(maps.Keys(overrides)) {
-				today.Add(key, overrides[key])
-			}
-		}
-		_, isDescribed := described[name]
-		today.HasInherited = isDescribed && !isExact[name]
-		if t := described[name]; t.Partitions != nil && t.Replication != nil {
-			today.setCount("partitions", *t.Partitions)
-			today.setCount("replication.factor", *t.Replication)
-		}
-		if scanned != nil {
-			today.addScanned(scanned, topics[name], formats)
-		}
-		return today
-	}
+// IsRunning reports whether the input has a measurement of a running cluster: a size, a used space or a growth.
+func (t Today) IsRunning() bool {
+	return t.HasMeasuredSizes() || t.DiskUsed() != "" || t.growth > 0
 }
 
-// addScanned adds what a snapshot shows of the topic, and what the merged files lack: counts that another file has replaced,
-// and the absence of a size limit.
-func (t *Today) addScanned(c *estimate.Cluster, merged *inventory.Topic, formats map[string]kafkaconf.Format) {
-	topic := c.Snapshot.Topic(t.Name)
-	if topic == nil || merged == nil {
-		return
+// IsNew reports whether the input is a plan for a cluster that starts with empty disks.
+func (t Today) IsNew() bool { return !t.isCompared && !t.IsRunning() }
+
+// HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
+func (t Today) HasMeasuredSizes() bool {
+	inTable := func(topic inventory.Topic) bool {
+		return slices.ContainsFunc(topic.Settings, func(v inventory.Setting) bool { return keyset.Measurement.Has(v.Key) })
 	}
-	t.setCount("partitions", int64(topic.PartitionCount))
-	if n := merged.Replication; n != nil && formats[n.File] != snapshot.Format && len(topic.Partitions) > 0 {
-		first := topic.Partitions[0]
-		t.setCount("replication.factor", int64(len(first.Replicas)-len(first.Adding)))
-	}
-	if t.Complete && topic.KnowsConfig("retention.bytes") && !t.Input().IsSet("retention.bytes") {
-		t.Add("log.retention.bytes", cmp.Or(c.TopicDefaults["retention.bytes"], "-1"))
-	}
+	return len(t.files.Sizes) > 0 || setsSize(t.settings) || slices.ContainsFunc(t.files.Topics, inTable)
 }
 
-// setCount records a count, unless it is unknown.
-func (t *Today) setCount(key string, n int64) {
-	if n > 0 {
-		t.Overrides = t.Overrides.With(key, strconv.FormatInt(n, 10))
-	}
+// DiskUsed returns the value of [UsedKey] as it was typed, or "".
+func (t Today) DiskUsed() string { return t.used.Typed.Value }
+
+// UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
+// It is 0 without that setting, and for a share of disks that differ in size.
+func (t Today) UsedBytes() units.Bytes {
+	return cmp.Or(t.used.bytes, units.Bytes(intmath.MulDiv(int64(t.used.disk), t.used.share, Whole)))
 }
 
-// RunningInventory returns the inventory without the topic configs that a plan has replaced. c is its running cluster.
-func (s *Scenario) RunningInventory(c *estimate.Cluster) *inventory.Inventory {
-	if len(s.Input.Inventory.Files) < 2 {
-		return s.Input.Inventory
+// UsedShare returns the value of [UsedKey] as a part of [Whole], or 0.
+func (t Today) UsedShare() int64 { return t.used.share }
+
+// UsedText returns the value of [UsedKey] as it was read. A size is followed by its share, and a plain number by its size.
+func (t Today) UsedText(units format.Units) string {
+	u := t.used
+	if u.levels != nil {
+		return fmt.Sprintf("%s to %s", shareText(slices.Min(u.levels)), shareText(u.share))
 	}
-	running := *s.Input.Inventory
-	running.Topics = slices.Clone(running.Topics)
-	for i, t := range running.Topics {
-		today := s.Today(t.Name)
-		if !today.Complete {
-			continue
-		}
-		running.Topics[i].Settings = nil
-		for _, setting := range t.Settings {
-			if setting.Origin != kafkaconf.OriginInherited {
-				setting.Value = cmp.Or(today.Overrides.Get(setting.Key), c.TopicDefaults[setting.Key])
-			}
-			if setting.Value != "" {
-				running.Topics[i].Settings = append(running.Topics[i].Settings, setting)
-			}
-		}
+	if u.bytes > 0 && u.disk == 0 {
+		return units.Size(u.bytes)
 	}
-	return &running
+	if u.bytes > 0 {
+		return fmt.Sprintf("%s (%s)", format.OnDisk(units, u.bytes, u.disk), format.Share(u.bytes, u.disk))
+	}
+	if _, isPlain := plainNumber(u.Typed.Value); isPlain && u.disk > 0 {
+		return fmt.Sprintf("%s (%s)", shareText(u.share), format.OnDisk(units, t.UsedBytes(), u.disk))
+	}
+	return shareText(u.share)
 }
 
-// listedOverrides returns the overrides of each topic for which a scan or one of Kafka's tools has listed them all.
-// isExact has those whose list has no inherited values. Such a list outranks any other.
-func listedOverrides(inv *inventory.Inventory) (all map[string]map[string]string, isExact map[string]bool) {
-	all, isExact = map[string]map[string]string{}, map[string]bool{}
-	for _, f := range inv.Files {
-		if c := cluster.Observed(inv); c != nil && f.Format == snapshot.Format {
-			for _, t := range c.Topics {
-				if t.Config != nil && len(t.UnknownConfig) == 0 {
-					all[t.Name], isExact[t.Name] = t.Config, true
-				}
-			}
-		}
-		if f.Document == nil || f.Document.Config == nil {
-			continue
-		}
-		for _, t := range f.Document.Config.Read.Topics {
-			rejected := slices.ContainsFunc(inv.Problems, func(p inventory.Problem) bool { return p.Topic == t.Name && p.File == f.Name })
-			exact := f.Format != kafkaconf.FormatTopics
-			if rejected || !listsAllOverrides(f.Format, &t) || isExact[t.Name] && !exact {
-				continue
-			}
-			all[t.Name], isExact[t.Name] = map[string]string{}, exact
-			for key, value := range t.Config {
-				if value.Origin() != kafkaconf.OriginInherited {
-					all[t.Name][key] = value.String()
-				}
-			}
-		}
+// UsedLevels returns the list in [UsedKey] if its disks differ, or nil.
+func (t Today) UsedLevels() Levels {
+	if t.used.Account.Sized == nil {
+		return nil
 	}
-	return all, isExact
+	return t.used.Account.Sized.Levels
 }
 
-func listsAllOverrides(format kafkaconf.Format, t *kafkaconf.Topic) bool {
-	if format == kafkaconf.FormatTopics { // with its column Configs, it hides only times that the topic inherits
-		return !slices.ContainsFunc(t.Unknown(), func(u kafkaconf.Unknown) bool { return !strings.HasSuffix(u.Key, ".ms") })
+// ExceedsReservation reports that the service acts on reservations, and that today's topics reserve less than [UsedKey] says is in use.
+func (t Today) ExceedsReservation() bool { return t.used.exceedsReservation }
+
+// StartingSizeGaps returns the gap of a percentage in [UsedKey] that was taken to be of the starting size. On disks that have grown, it
+// stands for more data, which is closer to their maximum.
+func (t Today) StartingSizeGaps() []gap.Gap {
+	if !t.used.isOfStartingSize {
+		return nil
 	}
-	return format == kafkaconf.FormatDescribe && !t.Filtered()
+	size := format.Disk(format.Binary, t.used.disk)
+	return []gap.Gap{{
+		Missing: "the size of today's disks", Next: gap.Set("", "disk=SIZE"), About: gap.Usage | gap.Capacity, Small: true, OfToday: true,
+		If:   fmt.Sprintf("if the disks still have %s", size),
+		Says: fmt.Sprintf("This assumes that the disks still have their starting size of %s. If they have grown, set disk.", size),
+	}}
 }
 
-// completeWord marks a complete list in the option [link.Today].
-const completeWord = "complete" //text:no
-
-// linkText returns the value of [link.Today], such as "complete,topic.name:orders,cleanup.policy:compact/delete".
-// A link has little room, so it gets at most those of the brokers' values that decide a deletion.
-func (t Today) linkText(withBrokers bool) string {
-	if !t.Complete && len(t.Overrides) == 0 {
-		return ""
-	}
-	var items []string
-	pairs := t.Overrides.With("topic.name", t.Name)
-	if t.Complete {
-		items, pairs = []string{completeWord}, slices.Concat(pairs, without(t.Brokers, func(p conf.Edit) bool {
-			row, _, _ := core.SettingOf(p.Key)
-			return !withBrokers || !slices.Contains(effect.DeletingKeys(), row.Key)
-		}))
-	}
-	for _, p := range pairs {
-		items = append(items, p.Key+":"+strings.ReplaceAll(strings.Join(strings.Fields(p.Value), ""), ",", "/"))
-	}
-	return strings.Join(items, ",")
+// StartsSteady reports whether the cluster is running, because it grows, and only its simulated steady state can stand for today's usage.
+func (t Today) StartsSteady(d *cluster.Description) bool {
+	return t.growth > 0 && t.DiskUsed() == "" && cluster.LacksSizes(d)
 }
 
-func parseToday(text string) (t Today) {
-	for item := range strings.SplitSeq(text, ",") {
-		switch key, value, _ := strings.Cut(item, ":"); key {
-		case completeWord:
-			t.Complete = true
-		case "topic.name":
-			t.Name = value
-		default:
-			t.Add(key, strings.ReplaceAll(value, "/", ","))
-		}
+// MayBeFillingUp reports whether such a cluster may not have reached that state: a disk grows by at least half of its writes.
+func (t Today) MayBeFillingUp(svc *Service, d *cluster.Description) bool {
+	if !t.StartsSteady(d) {
+		return false
 	}
-	return t
+	writes, disks := cluster.DailyWrites(d)
+	if svc.Limits.Scope == provider.InstanceStorage {
+		disks = 1
+	}
+	return writes == 0 || !t.isSteady && intmath.Mul(int64(t.growth), 2*int64(disks)) >= int64(writes)
+}
+
+// CountedGrowth returns disk.growth, or 0 if the service has no disks to fill, or if nothing says how full they are today.
+func (t Today) CountedGrowth(svc *Service, d *cluster.Description) usage.DailyGrowth {
+	if t.growth == 0 || !svc.HasDisks() || t.MayBeFillingUp(svc, d) {
+		return 0
+	}
+	return t.growth
+}
+
+// ObservedGrowth returns [Today.CountedGrowth] for a description. dirs are its log directories; those of a baseline take their place.
+func (t Today) ObservedGrowth(svc *Service, d *cluster.Description, dirs int) cluster.ObservedGrowth {
+	if delta := cluster.DeltaOf(d); delta != nil {
+		dirs = delta.Start.Dirs
+	}
+	return cluster.ObservedGrowth{Daily: t.CountedGrowth(svc, d), Disks: t.grownDirs(dirs)}
+}
+
+// grownDirs returns on how many of today's log directories [GrowthKey] was observed. That of add_dir did not exist yet.
+func (t Today) grownDirs(dirs int) int {
+	if t.addDir == "" {
+		return dirs
+	}
+	all := cluster.BrokersOf(t.merged(false).Description)
+	return dirs * withoutDir(all, t.addDir).DirCount() / max(all.DirCount(), 1)
 }

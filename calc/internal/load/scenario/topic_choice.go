@@ -23,7 +23,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 			return i
 		}
 	}
-	indexes := s.candidates(d)
+	indexes := s.Input.candidates(d)
 	if len(indexes) == 1 && (name == "" || cluster.Unnamed(&d.Topics[indexes[0]])) {
 		return indexes[0]
 	}
@@ -36,7 +36,7 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 	case len(indexes) == 0 && (len(t.Arguments) > 0 || s.Input.Inventory.Err() != nil): // the topic may be in a file that was not read
 	case err == nil:
 		t.requireSettings(s, d)
-	case name == "" && s.hasSettingsOf(d) && !s.declares(&d.Topics[indexes[0]]) && s.mayDescribeNewTopic(d.Topics): // a new topic among measured ones
+	case name == "" && s.hasSettingsOf(d) && !s.Input.declares(&d.Topics[indexes[0]]) && s.Input.mayDescribeNewTopic(d.Topics): // a new topic among measured ones
 	case len(indexes) == 0:
 		t.askForTopic(s, name, nil, err)
 	default:
@@ -47,11 +47,11 @@ func (t *Topic) choose(s *Scenario, d *cluster.Description) int {
 
 // candidates returns the indexes of the topics that can be selected without a name. Topics that files only measure are not
 // candidates if others are declared.
-func (s *Scenario) candidates(d *cluster.Description) []int {
+func (in *Input) candidates(d *cluster.Description) []int {
 	var declared, all []int
 	for i := range d.Topics {
 		all = append(all, i)
-		if s.declares(&d.Topics[i]) {
+		if in.declares(&d.Topics[i]) {
 			declared = append(declared, i)
 		}
 	}
@@ -62,16 +62,16 @@ func (s *Scenario) candidates(d *cluster.Description) []int {
 }
 
 // declares reports whether the settings or the files describe a topic, and do not only measure it.
-func (s *Scenario) declares(topic *cluster.Topic) bool {
-	return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(s.Input.Topics, topic.Name) ||
-		slices.ContainsFunc(s.Input.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
+func (in *Input) declares(topic *cluster.Topic) bool {
+	return topic.Place.Path != "" || cluster.Unnamed(topic) || slices.Contains(in.Topics, topic.Name) ||
+		slices.ContainsFunc(in.Inventory.Topics, func(read inventory.Topic) bool { return read.Name == topic.Name })
 }
 
 // hasSettingsOf reports whether the files contain settings that apply to a topic that they do not name.
 func (s *Scenario) hasSettingsOf(d *cluster.Description) bool {
 	inv := s.Input.Inventory
 	return inv.HasBroker || s.bareListing() != nil || inv.Version != nil || len(inv.Pools)+len(inv.Series) > 0 ||
-		len(d.Settings)+len(d.Brokers) > 0 && s.hasDescription()
+		len(d.Settings)+len(d.Brokers) > 0 && s.Input.hasDescription()
 }
 
 // requireSettings rejects files that contain neither a topic nor settings for one.

@@ -95,9 +95,9 @@ func (r *reader) noteWords(p conf.Edit, reading notation.Reading, service string
 }
 
 // IgnoredKeys returns the names in all input that look like a broker's storage settings, but that Kafka ignores.
-func (s *Scenario) IgnoredKeys() (all []IgnoredKey) {
-	found, tables := slices.Concat(s.Input.words.ignored, s.Input.words.statedIgnored), s.Input.tables()
-	for _, n := range s.Input.Inventory.Warnings {
+func (in *Input) IgnoredKeys() (all []IgnoredKey) {
+	found, tables := slices.Concat(in.words.ignored, in.words.statedIgnored), in.tables()
+	for _, n := range in.Inventory.Warnings {
 		if n.Kind == kafkaconf.IgnoredKey {
 			found = append(found, IgnoredKey{n.Subject, n.Key, tables[n.File]})
 		}

@@ -118,19 +118,19 @@ func TestNamesThatKafkaIgnores(t *testing.T) {
 			want = append(want, scenario.IgnoredKey{Typed: name, Real: key, Applied: true})
 		}
 		s := load("", argument)
-		assert.Equal(t, want, s.IgnoredKeys(), argument)
+		assert.Equal(t, want, s.Input.IgnoredKeys(), argument)
 		assert.Len(t, s.Input.Settings, 1, argument)
 
 		state, _ := link.Parse(argument)
 		state, _ = link.Parse(state.String())
-		assert.Equal(t, want, scenario.Load(scenario.Request{Link: &scenario.LinkParts{Settings: state.Pairs(), Options: state.Options}}).IgnoredKeys(), "link with %s", argument)
+		assert.Equal(t, want, scenario.Load(scenario.Request{Link: &scenario.LinkParts{Settings: state.Pairs(), Options: state.Options}}).Input.IgnoredKeys(), "link with %s", argument)
 	}
-	assert.Len(t, load("", "log.segment.size=1GB").IgnoredKeys(), 1)
-	assert.Empty(t, load("ibm-event-streams", "log.segment.size=1GB").IgnoredKeys(), "it is the service's own name")
+	assert.Len(t, load("", "log.segment.size=1GB").Input.IgnoredKeys(), 1)
+	assert.Empty(t, load("ibm-event-streams", "log.segment.size=1GB").Input.IgnoredKeys(), "it is the service's own name")
 	for text, applied := range map[string]bool{"Topic,log.retention.days\na,1": true, "num.partitions=3\nlog.retention.days=1": false} {
 		var in scenario.Request
 		in.Files = []cluster.File{{Name: "input", Data: []byte(text)}}
-		found := scenario.Load(in).IgnoredKeys()
+		found := scenario.Load(in).Input.IgnoredKeys()
 		require.Len(t, found, 1, text)
 		assert.Equal(t, applied, found[0].Applied, text)
 	}

@@ -63,7 +63,7 @@ func (r *Result) JudgedBy(c *fit.Cluster) {
 	if d == nil {
 		return
 	}
-	if c.CountsGrowth() && c.Disks.Scenario.Input.DiskUsed() != "" { // the growth says how today's usage goes on
+	if c.CountsGrowth() && c.Disks.Scenario.Today().DiskUsed() != "" { // the growth says how today's usage goes on
 		r.Assumed = slices.DeleteFunc(slices.Clone(r.Assumed), func(a core.Assumption) bool { return a.Key == "today" })
 	}
 	reached := func(c *fit.Cluster) units.Bytes { return c.Disks.Bar(c.Worst, units.Never).Enlarged.AtPeak }

@@ -88,7 +88,7 @@ func (t *Topic) asksForRoll(answer *why.Answer) bool {
 
 // addStay adds the highest age of a record.
 func (t *Topic) addStay(table *layout.Table) {
-	offer := t.Disks.Scenario.Offer()
+	offer := t.Disks.Scenario.Offer().Service
 	isCleaned := offer != nil && offer.Cleans
 	if _, leads := untilFull(brief.Cleanup{}, &t.answer.Scenario); isCleaned && leads { // see [AddCleanup]
 		return

@@ -20,12 +20,12 @@ func (d Disks) AtLeast(perBroker units.Bytes) conf.Edits {
 	each := units.Bytes(intmath.MulDivUp(int64(perBroker), 1, mostDirs(d.Scenario.WithoutAddedDir(d.Cluster))))
 	key, items, sizes := d.listedSizes()
 	if sizes == nil || slices.Max(sizes) <= each {
-		return d.Scenario.DiskSettings(max(perBroker, d.LargestOfEach()), d.Units.SettingUp)
+		return d.Scenario.Offer().DiskSettings(max(perBroker, d.LargestOfEach()), d.Units.SettingUp)
 	}
 	for i, item := range items {
 		items[i] = strings.ReplaceAll(item, " ", "")
 		if sizes[i] < each {
-			items[i] = item[:strings.LastIndexByte(item, ':')+1] + d.Scenario.SizeOnSale(each, d.Units.SettingUp)
+			items[i] = item[:strings.LastIndexByte(item, ':')+1] + d.Scenario.Offer().SizeOnSale(each, d.Units.SettingUp)
 		}
 	}
 	return conf.Edits{{Key: key, Value: strings.Join(items, ",")}}

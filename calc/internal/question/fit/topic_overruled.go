@@ -17,7 +17,7 @@ func (t *Topic) Overruled() string {
 	if t.Crowded == nil || t.Crowded() == nil {
 		return ""
 	}
-	return OverruledBy(t.Disks.Scenario.Offer())
+	return OverruledBy(t.Disks.Scenario.Offer().Service)
 }
 
 // OverruledBy returns the clause of [Topic.Overruled] for a service.
@@ -27,7 +27,7 @@ func OverruledBy(service *provider.Service) string {
 
 // WithoutImitation returns the topic's settings without those that only imitate the cleanup of its service. No customer can set them.
 func (t *Topic) WithoutImitation(in core.Input) core.Input {
-	if t.Disks.Scenario == nil || t.Disks.Scenario.Offer() == nil || !t.Disks.Scenario.Offer().Cleans || t.Disks.Scenario.Input.KafkaDefaults || t.answer.Scenario.Log().Compact {
+	if t.Disks.Scenario == nil || t.Disks.Scenario.Offer().Service == nil || !t.Disks.Scenario.Offer().Service.Cleans || t.Disks.Scenario.Input.KafkaDefaults || t.answer.Scenario.Log().Compact {
 		return in
 	}
 	for _, key := range keyset.ImitatesCleanup {

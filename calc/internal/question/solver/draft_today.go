@@ -27,7 +27,7 @@ func (dr *drafter) addTodaysDisks(d *brief.Draft) {
 		return // the answer is not for the replicas as they are placed today
 	}
 	at, err := usage.Evaluate(w, usage.NewPlacement(p.Template(), w.Topics)).FullAt()
-	if w.CloseUp(at) > 0 && p.Scenario().IsRunning() && !p.Input().IsChange {
+	if w.CloseUp(at) > 0 && p.Scenario().Today().IsRunning() && !p.Input().IsChange {
 		return // the answer gets the exact time from a simulation of today's cluster
 	}
 	if err == nil && at != units.Never {

@@ -123,7 +123,7 @@ func largestDisk(p *problem.Problem) units.Bytes {
 
 // moreBrokers starts with the brokers that the request needs, if they are a reasonable fix.
 func (ad *adviser) moreBrokers() (fix testedFix, ok bool) {
-	if ad.problem.LimitsReservation() || !ad.problem.Scenario().OffersMoreBrokers() {
+	if ad.problem.LimitsReservation() || !ad.problem.Scenario().Offer().SellsMoreBrokers() {
 		return fix, false
 	}
 	counts, given := ad.brokerCounts(), ad.attempt.Brokers
@@ -150,13 +150,13 @@ func (ad *adviser) brokerCounts() iter.Seq[string] {
 		}
 	}
 	// Otherwise the count doubles each time, for as long as it is a reasonable fix.
-	sold := p.Scenario().SoldBrokers()
+	sold := p.Scenario().Offer().SoldBrokers()
 	return func(yield func(string) bool) {
 		for n := from; n <= int64(usage.ReasonableBrokers(a.Brokers)); n *= 2 {
 			if i := slices.IndexFunc(sold, func(brokers int) bool { return int64(brokers) >= n }); i >= 0 {
 				n = int64(sold[i])
 			}
-			if onSale := int64(p.Scenario().AtMostSold(int(n))); !yield(count(onSale)) || onSale < n {
+			if onSale := int64(p.Scenario().Offer().AtMostSold(int(n))); !yield(count(onSale)) || onSale < n {
 				return
 			}
 		}

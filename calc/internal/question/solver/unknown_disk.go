@@ -23,7 +23,7 @@ type solvedDisk struct {
 func (u solvedDisk) figure(a *search.Attempt) string { return u.words.diskText(a.Disk) }
 
 func (u solvedDisk) answer(a *search.Attempt) string {
-	if a.Disk <= u.problem.Scenario().ServiceDiskToday() { // a service does not shrink it
+	if a.Disk <= u.problem.Scenario().Offer().DiskToday() { // a service does not shrink it
 		return "today's disk size is enough"
 	}
 	return fmt.Sprintf("%s per broker", u.figure(a))
@@ -32,7 +32,7 @@ func (u solvedDisk) answer(a *search.Attempt) string {
 func (u solvedDisk) settings(a *search.Attempt) conf.Edits {
 	p := u.problem
 	value := strings.NewReplacer(" ", "", ",", "").Replace(u.figure(a)) // "1,200 GiB" becomes 1200GiB
-	if p.Scenario().Volumes() > 1 || p.Scenario().AddsDiskLikeOthers() {
+	if p.Scenario().Offer().Volumes() > 1 || p.Scenario().Input.AddsDiskLikeOthers() {
 		value, _ = p.DiskSetting(a.Disk)
 	}
 	return conf.Edits{conf.Disk.ToText(value)}

@@ -44,7 +44,7 @@ func (w words) storageText(size units.Bytes) string {
 
 // totalStorage returns the value of the option storage that gives each broker the disk of an attempt.
 func (w words) totalStorage(a *search.Attempt) string {
-	return w.problem.Scenario().StorageOnSale(a.BoughtDisk(), int64(a.Brokers), w.problem.Units())
+	return w.problem.Scenario().Offer().StorageOnSale(a.BoughtDisk(), int64(a.Brokers), w.problem.Units())
 }
 
 // totalSize returns the size that [words.totalStorage] stands for. ok is false if it is too large to be a setting.

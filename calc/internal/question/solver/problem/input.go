@@ -31,7 +31,7 @@ type Input struct {
 	Paused        []string          // the topics with a replica that is moving between log directories
 	Typed         conf.Edits        // the user's settings
 	Unused        []string          // keys
-	TotalStorage  string            // see [scenario.Scenario.StorageText]
+	TotalStorage  string            // see [scenario.Offer.StorageText]
 	BilledBy      *provider.Service // also one whose limits do not apply; may be nil
 	Prices        money.Prices
 
@@ -43,10 +43,10 @@ func inputOf(s *scenario.Scenario, c *scenario.Cluster) Input {
 	in := &s.Input
 	return Input{
 		IsChange: in.IsCompared(), Conventions: in.Conventions, IsObserved: cluster.Observed(in.Inventory) != nil, HasFiles: len(in.Files) > 0,
-		HasTotalStorage: in.HasTotalStorage(), ListsLevels: in.UsedLevels() != nil,
+		HasTotalStorage: in.HasTotalStorage(), ListsLevels: s.Today().UsedLevels() != nil,
 		ServiceID: in.ServiceID, LeastBrokers: in.LeastBrokers, LargestListed: in.LargestListed, Settings: in.Settings, Assumed: in.Assumed,
 		Added: in.AddedTopics(), Paused: cluster.PausedTopics(in.Inventory), IsDiskUsage: in.IsDiskUsage,
-		Typed: c.Typed, Unused: c.Unused, TotalStorage: s.StorageText(), BilledBy: c.Service.Offer, Prices: c.Prices, ChoosesPlacement: cluster.ChoosesPlacement(c.Description),
+		Typed: c.Typed, Unused: c.Unused, TotalStorage: s.Offer().StorageText(), BilledBy: c.Service.Offer, Prices: c.Prices, ChoosesPlacement: cluster.ChoosesPlacement(c.Description),
 	}
 }
 

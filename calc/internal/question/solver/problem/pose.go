@@ -168,7 +168,7 @@ func (po poser) takeTopics() {
 	for i := range p.topics.Topics {
 		t := &p.topics.Topics[i]
 		// A topic may exist if the input shows its replicas or records, or the config overrides that it has today.
-		p.running = append(p.running, cluster.IsRunning(t) || len(po.given.Today(t.Name).Overrides) > 0)
+		p.running = append(p.running, cluster.IsRunning(t) || len(po.given.Today().Topic(t.Name).Overrides) > 0)
 	}
 	p.unknownRates = cluster.UnknownRatesOf(p.topics)
 	if p.question.assumesWrites {
@@ -240,7 +240,7 @@ func (po poser) simplifyTopics() {
 			used[id] = true
 		}
 	}
-	startsFromToday := p.scenario.KeepsReplicas() || p.input.IsChange || p.template.Balanced
+	startsFromToday := p.scenario.Input.KeepsReplicas() || p.input.IsChange || p.template.Balanced
 	asksToSpread := p.input.Typed.Has("brokers") && len(used) != p.brokers && !startsFromToday
 	sameBrokers := !p.BrokersAreOpen() && len(d.Brokers) == p.brokers
 	keep := sameBrokers && !asksToSpread

@@ -90,7 +90,7 @@ func OfCluster(c *scenario.Cluster, result *cluster.Result, judged *fit.Cluster)
 	placed := cluster.EvaluationOf(result).Placement
 	return &Problem{
 		topics: c.Description, template: placed.Cluster, racks: len(placed.Racks()), usage: c.UsageLimit(), units: cluster.UnitsOf(result),
-		input: Input{Typed: c.Typed, TotalStorage: judged.Disks.Scenario.StorageText(), BilledBy: c.Service.Offer, Prices: c.Prices},
+		input: Input{Typed: c.Typed, TotalStorage: judged.Disks.Scenario.Offer().StorageText(), BilledBy: c.Service.Offer, Prices: c.Prices},
 	}
 }
 
@@ -138,7 +138,7 @@ func (p *Problem) Replication() (n int) {
 
 // FewestBrokers returns the smallest cluster that the replication factors and constraints allow.
 func (p *Problem) FewestBrokers() int {
-	n := max(p.racks, p.Replication(), p.input.LeastBrokers, p.scenario.KeptBrokers())
+	n := max(p.racks, p.Replication(), p.input.LeastBrokers, p.scenario.Offer().KeptBrokers())
 	if p.survive != usage.NoFailure {
 		n = max(n, 2) // one broker must remain to take the lost replicas
 	}
@@ -160,10 +160,10 @@ func (p *Problem) BrokersOf(brokers int) usage.Cluster {
 
 // Trend returns disk.growth for some topics on some disks.
 func (p *Problem) Trend(topics *cluster.Description, disks *usage.Placement) (none usage.Trend) {
-	if p.scenario == nil || p.scenario.CountedGrowth(&p.service, p.topics) == 0 {
+	if p.scenario == nil || p.scenario.Today().CountedGrowth(&p.service, p.topics) == 0 {
 		return none
 	}
-	observed := p.scenario.ObservedGrowth(&p.service, p.topics, p.template.Resized(max(p.brokers, len(p.template.Brokers))).DirCount())
+	observed := p.scenario.Today().ObservedGrowth(&p.service, p.topics, p.template.Resized(max(p.brokers, len(p.template.Brokers))).DirCount())
 	switch isCompared := cluster.DeltaOf(topics) != nil; {
 	case !p.service.PerBroker() && (isCompared || p.target.IsHardware()): // the brokers of an instance share it
 		observed.Disks, observed.OfInstance = 1, true

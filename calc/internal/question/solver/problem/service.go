@@ -76,18 +76,18 @@ func (po poser) assumeServiceBrokers() {
 // checkService rejects questions that have no meaning for a service that sells no disk per broker.
 func (p *Problem) checkService() error {
 	// The brokers of a new plan with disks only stand for a total, which the answer names.
-	if in := p.scenario; p.question.For == Brokers && in.ChoosesBrokers() && (!in.IsNew() || in.Input.HasTotalStorage()) {
-		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Name)
+	if in := p.scenario; p.question.For == Brokers && in.Offer().ChoosesBrokers() && (!in.Today().IsNew() || in.Input.HasTotalStorage()) {
+		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Service.Name)
 	}
 	if p.BrokersAreOpen() {
-		if rule := p.scenario.KeptByLayout("brokers"); rule != nil {
-			return scenario.InputError("for", "the number of brokers is fixed on %s. %s Solve for disk or retention instead", p.scenario.Offer().Name, rule.Says)
+		if rule := p.scenario.Offer().KeptByLayout("brokers"); rule != nil {
+			return scenario.InputError("for", "the number of brokers is fixed on %s. %s Solve for disk or retention instead", p.scenario.Offer().Service.Name, rule.Says)
 		}
 	}
 	if p.service.PerBroker() {
 		return nil
 	}
-	if p.scenario.OneRetention() != nil && p.target == Retention && p.sparesSomeTopic() {
+	if p.scenario.Offer().OneRetention() != nil && p.target == Retention && p.sparesSomeTopic() {
 		return scenario.InputError("for", "%s has one retention time for all topics on this plan; solve for that of all topics, or select another plan", p.service.Offer.Name)
 	}
 	name, scope := p.service.Offer.Name, p.service.Limits.Scope

@@ -33,7 +33,7 @@ func (p *Problem) ForTopic(t *cluster.Topic, edit conf.Edit) conf.Edit {
 // ForAll returns the settings that give all topics, or all disks, one value.
 func (p *Problem) ForAll(edit conf.Edit) (settings conf.Edits) {
 	if edit.Sets(conf.Disk) {
-		return p.scenario.AsOrdered(append(conf.Edits{edit}, p.scenario.PathsWithoutSizes()...))
+		return p.scenario.Offer().AsOrdered(append(conf.Edits{edit}, p.scenario.Offer().PathsWithoutSizes()...))
 	}
 	for i := range p.topics.Topics {
 		if t := &p.topics.Topics[i]; p.hasOwn(t, edit.Key) {
@@ -49,16 +49,16 @@ func (p *Problem) ForAll(edit conf.Edit) (settings conf.Edits) {
 // DiskSetting returns the value of the setting disk that gives each broker some space, and what a broker then has.
 func (p *Problem) DiskSetting(perBroker units.Bytes) (value string, total units.Bytes) {
 	if p.service.Limits.Scope == provider.InstanceStorage { // the setting is for the whole instance
-		value, total = p.scenario.DiskSetting(units.Bytes(intmath.Mul(int64(perBroker), int64(p.brokers))), p.units)
+		value, total = p.scenario.Offer().DiskSetting(units.Bytes(intmath.Mul(int64(perBroker), int64(p.brokers))), p.units)
 		return value, total / units.Bytes(p.brokers)
 	}
 	all := int64(p.template.FewestDirs())
 	described := int64(p.scenario.WithoutAddedDir(p.template).FewestDirs())
-	if described < all && p.scenario.AddsDiskLikeOthers() {
-		value, total = p.scenario.DiskSetting(units.Bytes(intmath.MulDivUp(int64(perBroker), described, all)), p.units)
+	if described < all && p.scenario.Input.AddsDiskLikeOthers() {
+		value, total = p.scenario.Offer().DiskSetting(units.Bytes(intmath.MulDivUp(int64(perBroker), described, all)), p.units)
 		return value, units.Bytes(intmath.MulDiv(int64(total), all, described))
 	}
-	return p.scenario.DiskSetting(perBroker, p.units)
+	return p.scenario.Offer().DiskSetting(perBroker, p.units)
 }
 
 // SolvedSettings returns the retention time or the size limit that each varied topic has among some topics, whichever is solved for.

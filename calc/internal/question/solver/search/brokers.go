@@ -105,14 +105,14 @@ func (u brokers) unlimitedSearch(w *Workload) usage.BrokerSearch {
 	search := usage.BrokerSearch{
 		Workload: w.Sizes, Limit: p.UsageLimit(p.Disk()), Survive: p.Survive(), Racks: p.Racks(), Dirs: p.Template().FewestDirs(),
 		Least: p.FewestBrokers(), WholeRacks: p.Service().Limits.Zones > 0 || p.Service().Limits.EvenZones, Spread: cluster.AssumedCounts(p.Topics()) > 0,
-		Sold: p.Scenario().SoldBrokers(), Any: u.prober.limits.AnyBrokers,
+		Sold: p.Scenario().Offer().SoldBrokers(), Any: u.prober.limits.AnyBrokers,
 	}
 	if search.Spread { // the growth may need more brokers than the search would reach from the data alone
 		forGrowth := p.Trend(p.Topics(), &usage.Placement{Cluster: p.Template()}).BrokersFor(p.Template().DirCount(), search.Limit, w.Horizon)
 		search.Least = max(search.Least, min(forGrowth, largeCluster))
 	}
 	// Data that expires is no reason to add brokers, as long as today's hold it; see [prober.judgeFromToday].
-	today := p.Scenario().BrokersToday()
+	today := p.Scenario().Today().Brokers()
 	if w.afterToday != nil && w.Sizes.EvenBrokers(p.Disk()) <= today && today < w.Sizes.EvenBrokers(search.Limit) {
 		search.Limit = p.Disk()
 		search.Least = max(search.Least, today)

@@ -51,11 +51,11 @@ func (a *Attempt) OnDiskFor(peak units.Bytes) *Attempt {
 	if account, reserves := provider.NewAccount(*sized.Request()); reserves { // the reservation is per log directory
 		sized.Disk = max(sized.Disk, account.Needed()*units.Bytes(a.Placement.FewestDirs()))
 	}
-	if volumes := units.Bytes(p.Scenario().Volumes()); p.Input().IsChange {
-		share, _ := core.ParseAmount(conf.Disk, p.Scenario().ShareOnSale(sized.Disk/volumes)) // 0 without a total
+	if volumes := units.Bytes(p.Scenario().Offer().Volumes()); p.Input().IsChange {
+		share, _ := core.ParseAmount(conf.Disk, p.Scenario().Offer().ShareOnSale(sized.Disk/volumes)) // 0 without a total
 		sized.Disk = max(sized.Disk, share*volumes)
 	}
-	size, isSold := p.Service().Limits.Purchasable(p.Scenario().WithLeastIncrease(sized.Disk))
+	size, isSold := p.Service().Limits.Purchasable(p.Scenario().Offer().WithLeastIncrease(sized.Disk))
 	sized.Disk, sized.Fits = cmp.Or(size, sized.Disk), isSold
 	return &sized
 }

@@ -92,8 +92,8 @@ func (a *Attempt) Order() (o Order) {
 		_ = o.Request.Set(o.StorageKey, typed)
 		o.Verdicts = provider.Check(*o.Request)
 	}
-	if rule := p.Scenario().KeptByLayout("disk"); rule != nil && p.DiskIsOpen() {
-		if today := p.Scenario().ServiceDiskToday(); 0 < today && today < a.Disk {
+	if rule := p.Scenario().Offer().KeptByLayout("disk"); rule != nil && p.DiskIsOpen() {
+		if today := p.Scenario().Offer().DiskToday(); 0 < today && today < a.Disk {
 			o.KeepsDisks = rule
 		}
 	}

@@ -163,7 +163,7 @@ func (u atTrafficSearch) probeOf(a *Attempt) infer.LimitProbe {
 // disks that have grown already.
 func (u atTrafficSearch) lagsFromEmpty(d *cluster.Description) bool {
 	p := u.problem
-	if p.Template().Autoscaling == nil || !p.Scenario().IsNew() {
+	if p.Template().Autoscaling == nil || !p.Scenario().Today().IsNew() {
 		return false
 	}
 	w, err := u.prober.simulateAny(d)

@@ -1,0 +1,217 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/inventory"
+	"github.com/partsize/partsize/calc/provider"
+	"github.com/partsize/partsize/calc/units"
+)
+
+// This file says what the service of a scenario accepts. offer_disks.go and offer_brokers.go say what it sells.
+
+// Offer is the service on which a cluster runs, and what the cluster can order there. The zero Offer is self-managed Kafka, which accepts
+// any order.
+type Offer struct {
+	Service *provider.Service // nil unless the user or the files name one
+
+	options      conf.Edits          // of the service, as the user has set them
+	filedOptions []inventory.Setting // those of the files, which lose to the user's
+	existing     provider.Existing
+
+	// These are the values of the settings, or "". brokers may also be from the files.
+	brokers, volumes, logDirs string
+	ownBrokers                func() int // see [Scenario.ownBrokers]
+	storage                   dividedStorage
+	isShared                  bool // the setting disk is still each broker's share of storage
+	units                     format.Choice
+
+	// An order starts from what the cluster has today.
+	today         Today
+	isNew         bool // see [Today.IsNew]
+	declaresDisks bool // the files have their size
+	disksToday    func() usage.Cluster
+	totalToday    string // the option storage before any change, or ""
+}
+
+// Offer returns that of the scenario, which may be nil.
+func (s *Scenario) Offer() Offer {
+	if s == nil {
+		return Offer{}
+	}
+	in, today := &s.Input, s.unchanged()
+	o := Offer{Service: in.service(), volumes: valueOf(in.Settings, "volumes"), logDirs: valueOf(in.Settings, "log.dirs")}
+	if o.Service == nil {
+		return o
+	}
+	if in.Inventory.Service == o.Service.ID {
+		o.filedOptions = in.Inventory.ServiceOptions
+	}
+	o.options, o.existing, o.brokers, o.ownBrokers = in.serviceOptions(), s.existingOn(o.Service), in.brokerCount(), s.ownBrokers
+	o.storage, o.isShared, o.units = in.storage, in.SharedDisk() != "", s.Units
+	o.today, o.disksToday, o.totalToday = s.Today(), today.managedDisks, today.Input.storage.typed.Value
+	o.isNew = o.today.IsNew()
+	_, o.declaresDisks = in.Inventory.SmallestVolume()
+	return o
+}
+
+// service returns [Offer.Service].
+func (in *Input) service() *provider.Service {
+	id := cmp.Or(in.ServiceID, in.Inventory.Service)
+	if id == "" {
+		return nil
+	}
+	service, _ := provider.ServiceOf(id) // the views report an unknown one
+	return service
+}
+
+// requestFor returns a request with the options of the service, and one topic.
+func (o Offer) requestFor(in core.Input) provider.Request {
+	r := provider.Request{Service: o.Service, Existing: o.existing}
+	for _, p := range o.filedOptions {
+		_ = r.Set(p.Key, p.Value) // the reader has validated it
+	}
+	for _, p := range o.options {
+		_ = r.Set(p.Key, p.Value) // the views report an invalid one
+	}
+	r.Topics = []provider.Topic{{Config: in, Partitions: in.Value(conf.Partitions)}}
+	return r
+}
+
+// limits returns the limits of the service, or none.
+func (o Offer) limits() provider.Limits {
+	if o.Service == nil {
+		return provider.Limits{}
+	}
+	request := o.requestFor(core.Input{})
+	return request.Limits()
+}
+
+// saleOf is [provider.Request.SaleOf] for the offer.
+func (o Offer) saleOf(key string) (_ provider.Sale, changes bool) {
+	if o.Service == nil {
+		return provider.Sale{}, true
+	}
+	request := o.requestFor(core.Input{})
+	return request.SaleOf(key)
+}
+
+// usedScope returns the scope of the service's storage if that is a whole instance, and otherwise [provider.BrokerStorage].
+func (o Offer) usedScope() provider.StorageScope {
+	if o.Service == nil {
+		return provider.BrokerStorage
+	}
+	r := o.requestFor(core.Input{})
+	if scope := r.Limits().Scope; scope != provider.NoStorage {
+		return scope
+	}
+	return provider.BrokerStorage
+}
+
+// HasBrokerDisks reports whether the customer of the service, if it has one, chooses the disks of each broker.
+// Any other service also places the replicas itself.
+func (o Offer) HasBrokerDisks() bool {
+	offer := o.Service
+	if offer == nil {
+		return true
+	}
+	request := o.requestFor(core.Input{})
+	return request.Limits().Scope == provider.BrokerStorage && !offer.AlwaysTiered
+}
+
+// Ceiling returns the threshold of the service, or the zero value.
+func (o Offer) Ceiling() usage.Ceiling { return o.limits().Ceiling }
+
+// Replicas returns the replication factor that the service gives a new topic, or "".
+func (o Offer) Replicas() string {
+	if o.Service == nil {
+		return ""
+	}
+	r := o.requestFor(core.Input{})
+	if brokers := o.brokers; brokers != "" {
+		_ = r.Set("brokers", brokers) // the merge reports an invalid value
+	}
+	in := r.Input(0)
+	replicas, _ := in.Given("replication.factor")
+	return replicas
+}
+
+// OneRetention returns the rule by which the service's plan has one retention time for all topics, or nil.
+func (o Offer) OneRetention() *provider.Rule {
+	if o.Service == nil {
+		return nil
+	}
+	request := o.requestFor(core.Input{})
+	return request.OneRetention()
+}
+
+// KeptByLayout is [provider.Request.KeptByLayout] for the offer.
+func (o Offer) KeptByLayout(key string) *provider.Rule {
+	if o.Service == nil {
+		return nil
+	}
+	request := o.requestFor(core.Input{})
+	return request.KeptByLayout(key)
+}
+
+// Refuses reports whether the service rejects, overrides or ignores a change of a topic's settings. It is false
+// without a service. Nothing is simulated.
+func (o Offer) Refuses(in core.Input, change conf.Edits) bool {
+	offer := o.Service
+	if offer == nil {
+		return false
+	}
+	changed := in
+	for _, p := range change {
+		if strings.HasPrefix(p.Key, "segment.") && !HasSegments(offer) {
+			return true
+		}
+		if !o.isSetByCustomers(p) {
+			return true
+		}
+		_ = changed.Set(p.Key, p.Value) // the simulation of the change reports an invalid value
+	}
+	before, after := o.requestFor(in), o.requestFor(changed)
+	after.Before = &before
+	applied := after.Input(0)
+	for _, p := range change {
+		if key := p.Key; applied.Get(key) != changed.Get(key) {
+			return true
+		}
+	}
+	broken := brokenRules(before)
+	return slices.ContainsFunc(brokenRules(after), func(rule *provider.Rule) bool {
+		return !slices.Contains(broken, rule) || rule.Bound != nil && in.Get(rule.Bound.Key) != changed.Get(rule.Bound.Key)
+	})
+}
+
+// isSetByCustomers reports whether an order or a topic config can carry out a change. A managed service keeps the configs of its brokers
+// to itself, but tiered storage is an option of the order.
+func (o Offer) isSetByCustomers(change conf.Edit) bool {
+	if change.SetsUnnamed(conf.Brokers) {
+		return o.SellsBrokers(countOf(change.Value))
+	}
+	if disk, err := units.ParseBytes(change.Value); err == nil && change.SetsUnnamed(conf.Disk) && !o.SellsDisk(disk) {
+		return false
+	}
+	row, _, _ := unnamedRow(change)
+	return !row.Broker || row.Own || !cluster.IsManaged(o.Service.ID) || change.SetsUnnamed(conf.RemoteLogStorageSystemEnable)
+}
+
+// brokenRules returns the rules by which a service does not apply a request as it is.
+func brokenRules(r provider.Request) (rules []*provider.Rule) {
+	for _, v := range provider.Check(r) {
+		rule, ok := r.Service.RuleOf(v.Rule)
+		if ok && slices.Contains([]provider.Effect{provider.Refused, provider.Unconfirmed, provider.Changed, provider.Ignored}, v.Effect) {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
+}
