@@ -40,8 +40,8 @@ func (q allServices) answer(j *job) (*Answer, error) {
 	return c.ranked(q.rank), nil
 }
 
-func (allServices) forDoubts(j *job) subject {
-	return subject{given: given{in: j.scenario.in, service: allServicesID, countsGrowth: true}, omits: omitted{
+func (allServices) forDoubts(j *job) doubtSubject {
+	return doubtSubject{given: judgedInput{in: j.scenario.in, service: allServicesID, countsGrowth: true}, omits: omitted{
 		shortRetention: "each service has its own size limits",
 	}}
 }
@@ -84,7 +84,7 @@ func (q allServices) judgeRows(j *job, row pass) (*Answer, error) {
 	r.UsesGrowth = j.judgeRunningRows(r.Rows, row)
 	r.Assumed = sharedAssumptions(r.Rows)
 
-	a := answerOfRules(asked{j, q}, c, r)
+	a := answerOfRules(askedQuestion{j, q}, c, r)
 	violations := slices.DeleteFunc(slices.Clone(r.Rows), func(row provider.Row) bool { return !row.Verdict.Breach() })
 	a.Summary, a.Detail = fmt.Sprintf("A limit is exceeded on %d of %d plans.", len(violations), len(r.Rows)), r.Rows
 	if r.Breach() {
@@ -98,8 +98,8 @@ func (q allServices) judgeRows(j *job, row pass) (*Answer, error) {
 	return a, nil
 }
 
-func (allServices) addGaps(d *brief.Draft, j *job, a *Answer) scope {
-	sc := a.scopeOf(d, j.scenario.in, scenario.Plan{})
+func (allServices) addGaps(d *brief.Draft, j *job, a *Answer) gapScope {
+	sc := a.gapScopeOf(d, j.scenario.in, scenario.Plan{})
 	sc.survive = usage.NoFailure // each service has its own brokers
 	return a.addGapsOfRules(d, sc, allServicesID)
 }

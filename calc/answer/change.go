@@ -34,8 +34,8 @@ type change struct {
 	isPlanOfFiles bool // a saved plan has both sides, and its files show today's
 }
 
-// fit answers the comparison of both sides.
-func (c change) fit(q Cluster) (*Answer, error) {
+// answer answers the comparison of both sides.
+func (c change) answer(q Cluster) (*Answer, error) {
 	checked, err := c.compare(q)
 	if err != nil {
 		return nil, err
@@ -48,7 +48,7 @@ func (both *comparison) complete() *Answer {
 	c, q, a := both.change, both.question, both.changed.a
 	a.amend(func(d *brief.Draft) {
 		c.addOtherReading(d, both.disks(), q.Seeds)
-		editOrigin(d, func(o *origin) { o.change = &change{ctx: c.ctx, before: c.before, after: c.after} })
+		editReportSource(d, func(o *reportSource) { o.change = &change{ctx: c.ctx, before: c.before, after: c.after} })
 	})
 	a.drawOver(c.course(both.disks(), q.Seeds))
 	q.advise(a)

@@ -19,8 +19,8 @@ import (
 type comparison struct {
 	change   change
 	question Cluster
-	today    *Answer  // only forecast; nobody is shown its own verdict
-	changed  *doubted // its answer becomes that of the comparison
+	today    *Answer        // only forecast; nobody is shown its own verdict
+	changed  *checkedAnswer // its answer becomes that of the comparison
 }
 
 // disks returns the changed disks, whose Baseline is today's.

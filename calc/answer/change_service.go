@@ -18,7 +18,7 @@ func (c change) checkService(q Service) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	disks, err := c.fit(Cluster{AnswerOnly: q.FirstScreen})
+	disks, err := c.answer(Cluster{AnswerOnly: q.FirstScreen})
 	if err != nil && q.Lenient && c.ctx.Err() == nil {
 		return a, nil
 	} else if err != nil {
@@ -35,19 +35,19 @@ func (c change) checkService(q Service) (*Answer, error) {
 // comparison leads, unless only they fail.
 func (c change) checkInstance(q Service) (*Answer, error) {
 	_, after := compared(c.ctx, c.before, c.after, false)
-	a, err := q.asGiven(&job{c.ctx, after})
+	a, err := q.withoutBaseline(&job{c.ctx, after})
 	if err != nil {
 		return nil, err
 	}
 	comparison, err := Compare{With: &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}}.answer(&job{c.ctx, c.before})
 	if invalid, ok := errors.AsType[*Invalid](err); ok && invalid.NeedsTopic {
-		comparison, err = c.fit(Cluster{})
+		comparison, err = c.answer(Cluster{})
 	}
 	if err != nil {
 		return nil, err
 	}
 	a.plan = sync.OnceValue(func() *solver.Plan {
-		if disks, err := c.fit(Cluster{AnswerOnly: true}); err == nil {
+		if disks, err := c.answer(Cluster{AnswerOnly: true}); err == nil {
 			return disks.plan()
 		}
 		return nil

@@ -58,7 +58,7 @@ func (c change) solve(q Size) (*Answer, error) {
 	if today, err := before.in.Cluster(); err != nil {
 		return nil, (&job{c.ctx, before}).refuse(err, today.Warnings...)
 	}
-	a, err := q.asGiven(&job{c.ctx, after})
+	a, err := q.withoutBaseline(&job{c.ctx, after})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (c change) solve(q Size) (*Answer, error) {
 		c.addOtherReading(d, disks, q.Seeds)
 		d.Appendix.Without = disks.WithoutChange()
 		addDisksToAppendix(d, func() *Answer { return solved })
-		editOrigin(d, func(o *origin) { o.change = &solution })
+		editReportSource(d, func(o *reportSource) { o.change = &solution })
 	})
 	return a, nil
 }

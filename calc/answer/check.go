@@ -8,10 +8,10 @@ import (
 
 // This file is the pass check, which takes a verdict through the [doubts].
 
-// doubted is an answer on its way through the [doubts].
-type doubted struct {
+// checkedAnswer is an answer on its way through the [doubts].
+type checkedAnswer struct {
 	job *job
-	subject
+	doubtSubject
 	q          Question
 	a          *Answer
 	lengthened *job       // has the horizon that the verdict needs
@@ -19,7 +19,7 @@ type doubted struct {
 }
 
 // check forecasts a question, and applies the doubts.
-func (j *job) check(q Question) (*doubted, error) {
+func (j *job) check(q Question) (*checkedAnswer, error) {
 	lengthened, a, err := q.forecast(j)
 	if err != nil {
 		return nil, cmp.Or(j.ctx.Err(), err)
@@ -39,8 +39,8 @@ func checked(j *job, q Question) (*Answer, error) {
 }
 
 // doubt is [job.check] for a question that has its forecast. The error is that of the context.
-func (j *job) doubt(q Question, a *Answer, lengthened *job) (*doubted, error) {
-	c := &doubted{job: j, subject: q.forDoubts(j), q: q, a: a, lengthened: lengthened}
+func (j *job) doubt(q Question, a *Answer, lengthened *job) (*checkedAnswer, error) {
+	c := &checkedAnswer{job: j, doubtSubject: q.forDoubts(j), q: q, a: a, lengthened: lengthened}
 	for _, doubt := range doubts {
 		if doubt.check != nil && c.omits[doubt.name] == "" {
 			doubt.check(c)
@@ -53,7 +53,7 @@ func (j *job) doubt(q Question, a *Answer, lengthened *job) (*doubted, error) {
 }
 
 // draft returns the draft of the answer with all doubts.
-func (c *doubted) draft() brief.Draft {
+func (c *checkedAnswer) draft() brief.Draft {
 	d := c.a.accountedDraft(c.given)
 	for _, doubt := range doubts {
 		if doubt.weigh != nil && c.omits[doubt.name] == "" {

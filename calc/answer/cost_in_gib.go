@@ -8,7 +8,7 @@ import (
 )
 
 // addCostInGiB adds the other cost of a disk in GB, if the service sells GiB. Its console and its prices call those GB.
-func addCostInGiB(d *brief.Draft, g given) {
+func addCostInGiB(d *brief.Draft, g judgedInput) {
 	cost, offer := d.Cost(), g.in.Offer().Service
 	if cost.Cents == 0 {
 		return

@@ -19,9 +19,9 @@ func TestGuardsEveryQuestionGetsEveryDoubtThatItDoesNotOmitByName(t *testing.T) 
 	t.Cleanup(func() { doubts = real })
 	doubts = nil
 	for _, d := range append(slices.Clip(real), doubt{name: newDoubt}) {
-		spy := doubt{name: d.name, weigh: func(*doubted, *brief.Draft) { applied = append(applied, d.name) }}
+		spy := doubt{name: d.name, weigh: func(*checkedAnswer, *brief.Draft) { applied = append(applied, d.name) }}
 		if d.check != nil {
-			spy = doubt{name: d.name, check: func(*doubted) { applied = append(applied, d.name) }}
+			spy = doubt{name: d.name, check: func(*checkedAnswer) { applied = append(applied, d.name) }}
 		}
 		doubts = append(doubts, spy)
 	}

@@ -10,14 +10,14 @@ import (
 
 // drafting is how the draft of an answer is made, in this order.
 type drafting struct {
-	first func() brief.Draft       // the verdict; the pass advise replaces it by one with fixes
-	gaps  func(*brief.Draft) scope // nil if the verdict has its own, as that of a scan does
+	first func() brief.Draft          // the verdict; the pass advise replaces it by one with fixes
+	gaps  func(*brief.Draft) gapScope // nil if the verdict has its own, as that of a scan does
 	steps []func(*brief.Draft)
 }
 
 // findGaps gives the draft the gaps of the question as it was simulated. add returns what they are about.
-func (a *Answer) findGaps(add func(*brief.Draft, *job, *Answer) scope) {
-	a.gaps = func(d *brief.Draft) scope { return add(d, a.asked.job, a) }
+func (a *Answer) findGaps(add func(*brief.Draft, *job, *Answer) gapScope) {
+	a.gaps = func(d *brief.Draft) gapScope { return add(d, a.asked.job, a) }
 }
 
 // amend adds a step, which runs after the earlier ones.

@@ -37,7 +37,7 @@ type resolvedPlan struct {
 	order     exportOrder
 	read      map[string]*inventory.Topic
 
-	stops []*stop // see [resolvedPlan.stopAfter]
+	partial []*partialChange // see [resolvedPlan.partialChangeOf]
 
 	// These are set if the simulation places replicas.
 	simulated *Answer
@@ -214,7 +214,7 @@ func (a *Answer) fullDisk() []string {
 	r := a.ofCluster()
 	first := r.disks.FullAt()
 	if first == units.Never || r.disks.FillsAsObserved() {
-		if warnings := a.fullOtherwise(); warnings != nil || !r.disks.RisesAboveLimit() {
+		if warnings := a.fullBeyondSimulation(); warnings != nil || !r.disks.RisesAboveLimit() {
 			return warnings
 		}
 		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(r.disks.Worst.Peak, r.disks.Worst.Size))}
@@ -261,9 +261,9 @@ func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, see
 	return Ask(ctx, s, Cluster{Seeds: seeds, AnswerOnly: true})
 }
 
-// fullOtherwise returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
+// fullBeyondSimulation returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
 // does not show: the upload quota, disk.growth, or a failure that it must survive.
-func (a *Answer) fullOtherwise() []string {
+func (a *Answer) fullBeyondSimulation() []string {
 	if a.overQuota {
 		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
 	}

@@ -13,7 +13,7 @@ func (a *Answer) weighGaps() {
 	if find == nil {
 		return
 	}
-	a.gaps = func(d *brief.Draft) scope {
+	a.gaps = func(d *brief.Draft) gapScope {
 		sc := find(d)
 		a.weighOtherMeanings(d, sc)
 		return sc
@@ -21,7 +21,7 @@ func (a *Answer) weighGaps() {
 }
 
 // weighOtherMeanings adds its entries in a fixed order, because that breaks ties between equal ranks.
-func (a *Answer) weighOtherMeanings(d *brief.Draft, sc scope) {
+func (a *Answer) weighOtherMeanings(d *brief.Draft, sc gapScope) {
 	j, q := a.asked.job, a.asked.question
 	j.addFormerBrokers(d, q, a)
 	if sc.rules != nil && (a.Fullest == nil || a.Fullest.Size == 0) { // a higher limit might overfill the specified disks
