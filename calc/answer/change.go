@@ -2,6 +2,8 @@ package answer
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"sync"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -106,4 +108,44 @@ func (a *Answer) drawOver(course func() *usage.Course) {
 		}
 		return p
 	})
+}
+
+// markProblemsOfBaseline makes the problems of a plan say that they are in its baseline, if only that is invalid. Both sides have the same keys.
+func (c change) markProblemsOfBaseline(a *Answer, err error) (*Answer, error) {
+	invalid, isInvalid := errors.AsType[*Invalid](err)
+	if !isInvalid {
+		return a, err
+	}
+	_, ofToday := c.before.in.Cluster()
+	_, ofChange := c.after.in.Cluster()
+	if ofToday == nil || ofChange != nil {
+		return a, err
+	}
+	for i, p := range invalid.Problems {
+		if p.Key != scenario.UsedKey { // that is today's in any case
+			invalid.Problems[i].Text = fmt.Sprintf("in the baseline: %s", p.Text)
+		}
+	}
+	return a, err
+}
+
+// restReading returns the variation that simulates one of the two readings of today's data that the user's throughput does not explain.
+// Every question, fix and export counts on the higher one.
+func restReading(r cluster.RestReading) variation {
+	return func(s *Scenario) *Scenario {
+		return &Scenario{s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }), s.link, s.progress}
+	}
+}
+
+// addOtherReading adds to a draft the level of a comparison under the reading that its figures are not for.
+func (c change) addOtherReading(d *brief.Draft, compared *fit.Cluster, seeds int) {
+	in := compared.Disks.Scenario
+	r, ok := compared.OtherReading()
+	if !ok || !compared.ExceedsLimit() && !compared.Fails() {
+		return
+	}
+	j := &job{c.ctx, &Scenario{in: in, progress: c.after.progress}}
+	if other, err := j.again(Cluster{Seeds: seeds}, restReading(r)).judge(); err == nil { // otherwise the question was canceled
+		compared.AddOtherReading(d, other.ofCluster().disks)
+	}
 }

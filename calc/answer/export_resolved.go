@@ -2,17 +2,12 @@ package answer
 
 import (
 	"context"
-	"fmt"
-	"slices"
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver"
-	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/sizing"
@@ -178,109 +173,4 @@ func (r *resolvedPlan) solved() *Scenario {
 		}
 	}
 	return s.with(settings...)
-}
-
-// forSelected returns the scenario in which topic settings without a name apply only to the selected topic, in any question.
-func (s *Scenario) forSelected() *Scenario {
-	if s.in.Input.Selected == "" || s.link != nil || len(s.in.Input.Inventory.Topics) == 1 {
-		return s
-	}
-	return s.forTopic(s.in.Input.Selected)
-}
-
-// fullDisk returns a warning if a disk of the scenario fills up. today is the cluster that it changes, or nil. fills is as in
-// [Answer.changeFillsDisk].
-func (s *Scenario) fullDisk(ctx context.Context, today *scenario.Scenario) (warnings []string, fills bool) {
-	if c, err := s.in.Cluster(); err != nil || cluster.BrokersOf(c.Description).Disk() == 0 {
-		return nil, false
-	}
-	a, err := s.disksAfter(ctx, today, 0)
-	if err != nil {
-		return nil, false // a change of one topic does not need a valid cluster
-	}
-	return withDeadline(a.deadline(), a.fullDisk()), a.changeFillsDisk()
-}
-
-// changeFillsDisk reports whether a disk of a [Cluster] answer fills up that otherwise would not, or would do so later.
-func (a *Answer) changeFillsDisk() bool {
-	return a.Status == Fails && (a.overQuota || !a.ofCluster().disks.FillsAnyway())
-}
-
-// fullDisk returns a warning if a disk of a [Cluster] answer fills up, or if a change takes it above the limit.
-func (a *Answer) fullDisk() []string {
-	if a.failsAtUpperEnd {
-		return []string{"After this change, a disk may fill up: it does at the upper end of the measured throughput."}
-	}
-	r := a.ofCluster()
-	first := r.disks.FullAt()
-	if first == units.Never || r.disks.FillsAsObserved() {
-		if warnings := a.fullBeyondSimulation(); warnings != nil || !r.disks.RisesAboveLimit() {
-			return warnings
-		}
-		return []string{fmt.Sprintf("After this change, the fullest disk reaches %s, which is above the limit.", Percent(r.disks.Worst.Peak, r.disks.Worst.Size))}
-	}
-	sentence := "After this change, a disk is full %s."
-	if r.hasAssumedPace() {
-		return nonEmpty("After this change, a disk fills up.", a.uploadFirst(), a.sharedVolume)
-	}
-	if r.startsEmpty() {
-		sentence = "After this change, a disk is full %s, or sooner if it has data already."
-	}
-	return nonEmpty(fmt.Sprintf(sentence, rollout.When(first)), a.uploadFirst(), a.sharedVolume)
-}
-
-// uploadFirst returns the order in which a change fits that turns on tiered storage and takes away room, or "".
-func (a *Answer) uploadFirst() string {
-	if !a.ofCluster().disks.NeedsUploadsFirst() {
-		return ""
-	}
-	return rollout.UploadFirst
-}
-
-// hasAssumedPace reports whether the time of a full disk rests on an assumed age of today's records.
-func (r *clusterResult) hasAssumedPace() bool {
-	delta := cluster.DeltaOf(r.disks.Description())
-	return delta != nil && slices.ContainsFunc(delta.Topics(), cluster.TopicChange.HasAssumedPace)
-}
-
-// startsEmpty reports whether that time counts from empty logs.
-func (r *clusterResult) startsEmpty() bool {
-	delta := cluster.DeltaOf(r.disks.Description())
-	return cluster.Sizes(r.disks.Description()) == nil && (delta == nil || delta.Unknown != nil)
-}
-
-// disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
-func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
-	if today != nil && !s.in.Input.StatesToday && s.link == nil {
-		before := &Scenario{in: today, progress: s.progress}
-		c := change{ctx: ctx, before: before.forSelected().asToday(), after: s.asToday()}
-		if a, err := c.verdict(seeds); err == nil {
-			return a, nil
-		}
-	}
-	return Ask(ctx, s, Cluster{Seeds: seeds, AnswerOnly: true})
-}
-
-// fullBeyondSimulation returns a warning if a disk of a [Cluster] answer fills up for a reason that the simulation of normal operation
-// does not show: the upload quota, disk.growth, or a failure that it must survive.
-func (a *Answer) fullBeyondSimulation() []string {
-	if a.overQuota {
-		return []string{"After this change, a broker leads more throughput than its upload quota allows, so the disks fill up."}
-	}
-	disks := a.ofCluster().disks
-	if alarm := disks.GrowthAlarm(); alarm != nil {
-		if disks.ShrinksUsedSpace() {
-			return []string{textfmt.Sentences(inWords(brief.Finding{Fact: alarm, Premise: brief.IfAllFollows{}}), "A command changes only one topic.")}
-		}
-		return []string{inWords(alarm)}
-	}
-	worst := disks.Worst
-	if worst.Failure == usage.NoFailure || worst.Size == 0 || worst.Peak < worst.Size {
-		return nil
-	}
-	sentence := "After this change, the data does not fit if a broker is lost: the fullest disk would peak at %s."
-	if worst.Failure == usage.RackLost {
-		sentence = "After this change, the data does not fit if a rack is lost: the fullest disk would peak at %s."
-	}
-	return []string{fmt.Sprintf(sentence, Percent(worst.Peak, worst.Size))}
 }

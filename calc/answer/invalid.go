@@ -2,6 +2,7 @@ package answer
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -114,3 +115,6 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 func (j *job) refuse(err error, warnings ...string) error {
 	return j.invalidCluster(err, warnings, func() ([]byte, error) { return cluster.ProblemsJSON(err, warnings) })
 }
+
+// stopped reports whether an error means that the question was canceled.
+func stopped(err error) bool { return errors.Is(err, cluster.ErrStopped) }

@@ -52,3 +52,9 @@ func (a *Answer) verdict() report.Verdict {
 
 // fails reports whether the exit code is 1, which some JSON formats have as a field.
 func (a *Answer) fails() bool { return a.Status == Fails || a.brief().Status == StatusFails }
+
+// leadWithToday gives a solution the first screen and the details of the answer about the disks as they are.
+func (a *Answer) leadWithToday(today *Answer) {
+	a.leadWith(today, nil)
+	a.details = today.details
+}
