@@ -19,25 +19,25 @@ import (
 
 // findTotal returns the setting with that total, and the cluster without it. Otherwise it returns no setting, and the whole cluster. name is
 // that of the remainder.
-func (s *Scenario) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
-	in := &s.Input
+func (d draft) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
+	in := &d.in
 	loads := without(slices.Concat(in.Settings, in.forAll), func(p conf.Edit) bool {
 		isLoad := notation.IsLoad(p) || keyset.OwnRates.Has(p.Key)
 		return !isLoad || p.Topic != "" && p.Topic != name
 	})
-	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || s.Offer().usedScope() == provider.ReservedStorage {
-		return total, s.mergeAll(false)
+	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || d.scenario().Offer().usedScope() == provider.ReservedStorage {
+		return total, d.scenario().mergeAll(false)
 	}
 	isOfEach := in.loadIsOfEach || in.words.equalTopics > 0 || in.selectsOwnSettings()
 	if isOfEach && !loads[0].Is(cluster.TotalKey) {
-		return total, s.mergeAll(false)
+		return total, d.scenario().mergeAll(false)
 	}
-	bare := *s
-	bare.Input.Settings = without(in.Settings, func(p conf.Edit) bool { return p == loads[0] })
-	merged := bare.mergeAll(false)
+	bare := d
+	bare.in.Settings = without(in.Settings, func(p conf.Edit) bool { return p == loads[0] })
+	merged := bare.scenario().mergeAll(false)
 	named := cluster.BesideDiskUsage(merged.Description, name)
 	if len(named.Topics) == 0 && !loads[0].Is(cluster.TotalKey) || !cluster.MayInclude(totalIn(loads[0]), named) { // it is the remainder's own
-		return total, s.mergeAll(false)
+		return total, d.scenario().mergeAll(false)
 	}
 	return loads[0], merged
 }

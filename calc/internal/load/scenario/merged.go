@@ -13,7 +13,7 @@ import (
 
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
-	if s.merged[0] == nil || s.Input.filed.IsLent() { // [Input.Scenario], a caller of [Scenario.EditInPlace] or another program may still change it
+	if s.merged[0] == nil || s.Input.filed.IsLent() { // it is a [draft], or a caller of [Scenario.EditInPlace] or another program may still change it
 		return s.Input.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
 	}
 	return s.Input.withWarnings(s.merged.of(oneTopic)())

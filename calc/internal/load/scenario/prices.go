@@ -51,20 +51,21 @@ func (g *Goals) setPrice(p conf.Edit) *units.FieldError {
 // leastBrokerPrice is below the monthly price of nearly any broker, and above the hourly price of the largest.
 const leastBrokerPrice = 15 * money.Scale
 
-// checkPrices refuses prices in two currencies, and a broker's price without that of its disks.
-func (s *Scenario) checkPrices() {
-	mayHaveDisks := s.Input.Settings.Has(goal.Price) || len(s.Input.unreadable) > 0 // a refused price has its own error
-	if price := valueOf(s.Input.Settings, goal.BrokerPrice); price != "" && !mayHaveDisks {
-		s.InvalidGoals = append(s.InvalidGoals, invalid(conf.Edit{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
+// withCheckedPrices refuses prices in two currencies, and a broker's price without that of its disks.
+func (d draft) withCheckedPrices() draft {
+	mayHaveDisks := d.in.Settings.Has(goal.Price) || len(d.in.unreadable) > 0 // a refused price has its own error
+	if price := valueOf(d.in.Settings, goal.BrokerPrice); price != "" && !mayHaveDisks {
+		d.problems = append(d.problems, invalid(conf.Edit{Key: goal.BrokerPrice, Value: price}, "needs the price of the disks",
 			"add disk.price, such as disk.price=0.08"))
 	}
-	if price := s.Goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice && s.Goals.Prices.Hourly == 0 {
-		typed := valueOf(s.Input.Settings, goal.BrokerPrice)
-		s.Input.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
+	if price := d.goals.Prices.PerBroker; 0 < price && price < leastBrokerPrice && d.goals.Prices.Hourly == 0 {
+		typed := valueOf(d.in.Settings, goal.BrokerPrice)
+		d.in.warn("%s=%s is read as the price per month, which is very low; for a price per hour, use %s=%s/h", goal.BrokerPrice, typed, goal.BrokerPrice, typed)
 	}
-	if problem := secondCurrency(s.Input.Settings, s.Input.Settings); problem != nil {
-		s.InvalidGoals = append(s.InvalidGoals, problem)
+	if problem := secondCurrency(d.in.Settings, d.in.Settings); problem != nil {
+		d.problems = append(d.problems, problem)
 	}
+	return d
 }
 
 // rejectOtherCurrency refuses a change whose price cannot be compared with today's.

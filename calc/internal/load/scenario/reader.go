@@ -75,7 +75,10 @@ func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	r.in.Settings = r.withHorizonInDays(r.in.Settings) // a scan among the files has its own day
 	changed := r.in.Scenario()
 	changed.base = s
-	changed.checkAddedDisks(len(files) > 0)
+	if problem := changed.checkAddedDisks(len(files) > 0); problem != nil {
+		changed.Input.reject(problem)
+		changed.InvalidGoals = append(changed.InvalidGoals, problem)
+	}
 	return changed
 }
 

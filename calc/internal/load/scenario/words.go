@@ -30,7 +30,7 @@ type words struct {
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
 	limit       conf.Edit // a name with two meanings, and the usage limit that it has set
-	// brokerGrowth is a disk.growth that was typed per broker, until [Scenario.checkGrowthOfBroker] has seen the disks.
+	// brokerGrowth is a disk.growth that was typed per broker, until [draft.withCheckedGrowth] has seen the disks.
 	brokerGrowth conf.Edit
 	// statedIgnored and statedLimits are like ignored and limit, for the names that [statedTopics] remember.
 	statedIgnored []IgnoredKey
