@@ -27,7 +27,8 @@ func (c *Cluster) isChanged(topic *cluster.Topic) bool {
 }
 
 // isNew reports whether the input shows that a topic does not exist yet.
-func (c *Cluster) isNew(t *cluster.Topic) bool {
+func (ad adviser) isNew(t *cluster.Topic) bool {
+	c := ad.cluster
 	return slices.Contains(c.Disks.Scenario.Input.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)
 }
 

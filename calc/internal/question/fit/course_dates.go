@@ -10,7 +10,8 @@ import (
 // This file gives a course the dates of the answer. It searches no curve.
 
 // drawDates adds when the usage passes the limit, and when a disk reaches its ceiling.
-func (c *Cluster) drawDates(course *usage.Course) {
+func (dr drawer) drawDates(course *usage.Course) {
+	c := dr.cluster
 	course.AboveAt, course.FullAt = c.aboveAt(), units.Never
 	switch worst := c.outlook.worst; {
 	case c.Disks.growth == nil && c.Baseline != nil && !c.isInstance() && c.fromToday().Way != nil:
@@ -31,15 +32,16 @@ func (c *Cluster) drawDates(course *usage.Course) {
 	if full, fills := verdict.Fact.(brief.FillsUp); fills && (c.Disks.growth == nil || !c.isInstance()) {
 		course.FullAt, course.Full = full.At, full.FullAt.Phrase(brief.Words{Units: c.Disks.Units}).Capital()
 	}
-	c.drawAutoscaling(course)
-	c.drawThreshold(course)
+	dr.drawAutoscaling(course)
+	dr.drawThreshold(course)
 	if c.Disks.growth != nil {
-		c.drawEndOfGrowth(course)
+		dr.drawEndOfGrowth(course)
 	}
 }
 
 // drawEndOfGrowth adds when disk.growth takes a disk to its ceiling, if nothing else does so sooner.
-func (c *Cluster) drawEndOfGrowth(course *usage.Course) {
+func (dr drawer) drawEndOfGrowth(course *usage.Course) {
+	c := dr.cluster
 	var w brief.Words
 	var inCase brief.Part
 	full := c.growthDates().Full
@@ -60,7 +62,8 @@ func (c *Cluster) drawEndOfGrowth(course *usage.Course) {
 }
 
 // drawDeadline adds the [Cluster.Deadline] to a course.
-func (c *Cluster) drawDeadline(course *usage.Course) {
+func (dr drawer) drawDeadline(course *usage.Course) {
+	c := dr.cluster
 	deadline := c.Deadline()
 	if deadline == nil || deadline.IsUpperEnd {
 		return

@@ -195,7 +195,8 @@ func (c *Cluster) addPeakAfterHorizon(d *brief.Draft) {
 }
 
 // drawEvent adds the stages to a course.
-func (c *Cluster) drawEvent(course *usage.Course) {
+func (dr drawer) drawEvent(course *usage.Course) {
+	c := dr.cluster
 	course.LoadAt, course.LoadOn = cluster.LoadStarts(c.input.Description), c.Disks.Scenario.Input.LoadDate()
 	e := c.Event()
 	if e == nil || c.isInstance() && !c.judgesInstance() {
