@@ -27,8 +27,7 @@ func (c *Cluster) isChanged(topic *cluster.Topic) bool {
 }
 
 // isNew reports whether the input shows that a topic does not exist yet.
-func (ad adviser) isNew(t *cluster.Topic) bool {
-	c := ad.cluster
+func (c *Cluster) isNew(t *cluster.Topic) bool {
 	return slices.Contains(c.Disks.Scenario.Input.AddedTopics(), t.Name) || cluster.IsNew(c.input.Description, t)
 }
 

@@ -38,7 +38,7 @@ func IgnoresRecordSize(w *cluster.Workload) bool {
 }
 
 // isMinorDelay reports whether a fault is only that the segments of minor topics roll late.
-func isMinorDelay(found []affected, topics []*alike) bool {
+func isMinorDelay(found []sharedFault, topics []*equalTopics) bool {
 	var late, all units.Bytes
 	for _, t := range found {
 		if stay, isLate := t.fault.Fault.(explain.Outlives); !isLate || stay.Compacted || stay.Delay.Kind != outcome.WholeSegments {

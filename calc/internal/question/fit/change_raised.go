@@ -25,12 +25,12 @@ type raise struct {
 	round func(int64) (int64, string)
 }
 
-// lever is some raised settings that a fix lowers together.
-type lever []raise
+// raisedGroup is some raised settings that a fix lowers together.
+type raisedGroup []raise
 
-// retentionLevers returns the ways to retain less than the change asks for, but more than today. The simplest is first.
-func (c changeSearch) retentionLevers() (levers []lever) {
-	var raised, added lever
+// raisedRetentions returns the ways to retain less than the change asks for, but more than today. The simplest is first.
+func (c changeSearch) raisedRetentions() (groups []raisedGroup) {
+	var raised, added raisedGroup
 	for _, t := range c.Topics() {
 		isUnnamed := cluster.IsDiskUsage(t.Topic) && len(c.Topics()) > 1
 		if isUnnamed || !mayLowerRetention(t) {
@@ -46,16 +46,16 @@ func (c changeSearch) retentionLevers() (levers []lever) {
 		}
 	}
 	if shared := c.sharedRetention(); shared != nil {
-		levers = append(levers, shared)
+		groups = append(groups, shared)
 	}
-	isShared := levers != nil && !slices.ContainsFunc(raised, func(r raise) bool { return r.today != levers[0][0].today })
+	isShared := groups != nil && !slices.ContainsFunc(raised, func(r raise) bool { return r.today != groups[0][0].today })
 	if raised != nil && !isShared {
-		levers = append(levers, raised)
+		groups = append(groups, raised)
 	}
 	if added != nil {
-		levers = append(levers, slices.Concat(added, raised))
+		groups = append(groups, slices.Concat(added, raised))
 	}
-	return levers
+	return groups
 }
 
 func mayLowerRetention(t cluster.TopicChange) bool {
@@ -87,7 +87,7 @@ func (c changeSearch) retentionsOf(t cluster.TopicChange) (all []raise) {
 
 // sharedRetention returns the retention time that the change sets without a name, or nil unless it raises that of every topic that it
 // reaches. It must then stay above the longest of today.
-func (c changeSearch) sharedRetention() lever {
+func (c changeSearch) sharedRetention() raisedGroup {
 	typed := c.disks.Scenario.SettingsSince(c.before.Scenario)
 	if c.disks.Scenario.Input.HasRows { // its settings all have the name of a row
 		typed = slices.DeleteFunc(c.disks.Scenario.Input.SettingsForAll(), func(p conf.Edit) bool { return slices.Contains(c.before.Scenario.Input.SettingsForAll(), p) })
@@ -97,7 +97,7 @@ func (c changeSearch) sharedRetention() lever {
 		return nil
 	}
 	shared := raise{key: typed[i].Key, round: roundTime}
-	var kept lever
+	var kept raisedGroup
 	for _, t := range c.Topics() {
 		value := c.disks.Scenario.Input.Settings.Get(typed[i].For(t.Name).Target())
 		switch {
@@ -117,10 +117,10 @@ func (c changeSearch) sharedRetention() lever {
 	if shared.wanted == 0 {
 		return nil
 	}
-	return append(lever{shared}, kept...)
+	return append(raisedGroup{shared}, kept...)
 }
 
-// fixedAt returns a setting that a lever only repeats.
+// fixedAt returns a setting that a group only repeats.
 func fixedAt(setting conf.Edit) raise {
 	return raise{setting.Topic, setting.Key, 1, 1, func(int64) (int64, string) { return 1, setting.Value }}
 }
@@ -128,8 +128,8 @@ func fixedAt(setting conf.Edit) raise {
 // factorOne is the value of a raise for today's throughput.
 const factorOne = 1000
 
-// throughputLever returns the factors and the rates above today's, in the form in which they were typed.
-func (c changeSearch) throughputLever() (l lever) {
+// raisedThroughputs returns the factors and the rates above today's, in the form in which they were typed.
+func (c changeSearch) raisedThroughputs() (l raisedGroup) {
 	for _, p := range c.disks.Scenario.Input.Factors() {
 		if num, den, _ := notation.ThroughputFactor("topic.produce", p.Value); num > den {
 			l = append(l, raise{p.Topic, p.Key, factorOne, intmath.MulDiv(num, factorOne, den), roundFactor})
@@ -159,8 +159,8 @@ func (c changeSearch) throughputLever() (l lever) {
 	return l
 }
 
-// durationLever returns the times for which the throughputs of a change last.
-func (c changeSearch) durationLever() (l lever) {
+// loadDurations returns the times for which the throughputs of a change last.
+func (c changeSearch) loadDurations() (l raisedGroup) {
 	for _, p := range c.disks.Scenario.Input.Durations() {
 		l = append(l, raise{p.Topic, p.Key, 0, int64(c.disks.Scenario.Input.DurationOf(p.Topic)), roundTime})
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file has the one list of the topics that lose records. shortened_words.go puts it into a draft.
+// This file has the one list of the topics that lose records. lost_records_words.go puts it into a draft.
 
 // TopicCut is what the planned settings do to a topic, measured against [cluster.CurrentInput].
 type TopicCut struct {
