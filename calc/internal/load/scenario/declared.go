@@ -77,11 +77,6 @@ func (s *Scenario) editing() *Scenario {
 	return edited
 }
 
-// without returns a copy of a list without some of its items.
-func without[T any](items []T, remove func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(items), remove)
-}
-
 // TopicNames returns the names of the topics in the scenario's files.
 func (s *Scenario) TopicNames() map[string]bool {
 	names := map[string]bool{}

@@ -257,6 +257,7 @@ func joinGaps(a, b gap.Gap) gap.Gap {
 	return a
 }
 
+// BaseName returns the name of a file without its directory, on any system.
 func BaseName(name string) string {
 	return core.Printable(name[strings.LastIndexAny(name, `/\`)+1:])
 }

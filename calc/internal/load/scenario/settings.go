@@ -1,10 +1,12 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/provider"
@@ -70,4 +72,38 @@ func valueFor(settings conf.Edits, topic, key string) (value string) {
 		}
 	}
 	return value
+}
+
+// IsDirSize reports whether a key, as users write it, is BROKER:PATH:disk.
+func IsDirSize(key string) bool { return resizesDir(conf.ReadEdit(key, "")) }
+
+// KafkaKey translates a service's name for a setting to Kafka's key, also in "topic:key". It adds the prefix with which brokers
+// pass a key to the manager of the remote log metadata.
+func KafkaKey(key string) string {
+	prefix, setting := names.TopicPrefix(key), names.WithoutTopic(key)
+	if strings.HasPrefix(setting, "remote.log.metadata.topic.") {
+		return prefix + "rlmm.config." + setting
+	}
+	if name := provider.KafkasName(setting); name != setting {
+		return prefix + name
+	}
+	return key
+}
+
+// IsStorageKey reports whether a key, with or without a topic, is one of Partsize's. Other values may be secrets.
+func IsStorageKey(key string) bool {
+	key = names.WithoutTopic(key)
+	_, _, setting := core.SettingOf(key)
+	_, option := provider.OptionOf(key)
+	return setting || option || IsGoal(key) || cluster.IsBrokerKey(key) || key == cluster.AddDirKey || key == UsedKey
+}
+
+// withoutGoals returns the settings that describe topics, brokers and the service.
+func withoutGoals(settings conf.Edits) conf.Edits {
+	return without(settings, isGoal)
+}
+
+// without returns a copy of a list without some of its items.
+func without[T any](items []T, remove func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), remove)
 }

@@ -1,17 +1,20 @@
 package scenario
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file keeps the size of each disk through a change of the log directories. The setting disk may be a broker's total or one volume,
+// This file has the sizes of the log directories, and keeps them through a change. The setting disk may be a broker's total or one volume,
 // so its text would mean other disks afterwards.
 
 // changedDirs is what a change says about the log directories.
@@ -109,3 +112,54 @@ func (s *Scenario) EmptiedDirs() []string {
 
 // KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.
 func (c *Change) KeepsDisks() bool { return c.dirs.kept != nil }
+
+// WithoutAddedDir returns some brokers with the log directories that the setting disk describes. With placement=balanced, they also have that
+// of add_dir, which is a further disk. The scenario may be nil.
+func (s *Scenario) WithoutAddedDir(c usage.Cluster) usage.Cluster {
+	if s == nil || s.Input.AddDir == "" {
+		return c
+	}
+	return withoutDir(c, s.Input.AddDir)
+}
+
+// withoutDir returns some brokers without the log directory of a value of add_dir.
+func withoutDir(c usage.Cluster, addDir string) usage.Cluster {
+	path := cluster.AddedPath(addDir)
+	c.Brokers = slices.Clone(c.Brokers)
+	for i, b := range c.Brokers {
+		if last := len(b.Dirs) - 1; last > 0 && b.Dirs[last].Path == path {
+			c.Brokers[i].Dirs = b.Dirs[:last:last]
+		}
+	}
+	return c
+}
+
+// AddsDiskLikeOthers reports whether add_dir has no size, so that its disk follows the setting disk.
+func (in *Input) AddsDiskLikeOthers() bool {
+	return in.AddDir != "" && !strings.Contains(in.AddDir, ":")
+}
+
+// resizeDirs applies such settings to a cluster.
+func resizeDirs(d *cluster.Description, settings conf.Edits) (problems []*cluster.Problem) {
+	sizes := map[string]*units.Bytes{} // by BROKER:PATH
+	for i, b := range d.Brokers {
+		d.Brokers[i].Dirs = slices.Clone(b.Dirs)
+		for k, dir := range b.Dirs {
+			sizes[fmt.Sprintf("%d:%s", b.ID, dir.Path)] = &d.Brokers[i].Dirs[k].Size //text:no
+		}
+	}
+	for _, p := range settings {
+		problem := &units.FieldError{Key: p.Target(), Value: p.Value}
+		switch size, err := units.ParseBytes(p.Value); {
+		case sizes[p.Topic] == nil:
+			problem.Problem = "no such log directory; name it as BROKER:PATH"
+		case err != nil || size < units.MiB:
+			problem.Problem = "is not the size of a disk; specify one with a unit, such as 2TiB"
+		default:
+			*sizes[p.Topic] = size
+			continue
+		}
+		problems = append(problems, &cluster.Problem{Text: problem.Error(), Setting: p.Target()})
+	}
+	return problems
+}
