@@ -15,6 +15,8 @@ import (
 // This file answers a [Size] for a change of a running cluster.
 
 // needsToday reports whether a question replaces the disks or the settings with which disk.growth was observed. It is then a change of them.
+// For example, "--for disk disk=2TB disk.used=60% disk.growth=10GB/d" needs a disk for today's data and its growth, which only a
+// comparison counts.
 func (q Size) needsToday(s *Scenario) bool {
 	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.WithOpenDisk(string(q.For)).Given(string(q.For)) != nil
 	_, declaresDisks := s.in.Input.Inventory.SmallestVolume()
@@ -41,7 +43,8 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	return change{ctx: ctx, before: today, after: changed}.solve(q)
 }
 
-// shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic.
+// shortest returns the settings of a solution, or one factor if that says the same as a throughput for each topic. For example,
+// throughput=3.5x replaces orders:throughput=7MB/s clicks:throughput=3.5MB/s.
 func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
 	factor := a.ofSize().solution.Factor
 	hasOwnRates := c.after.in.Input.Factors() != nil || slices.ContainsFunc(c.after.in.SettingsSince(c.before.in), notation.IsLoad)
