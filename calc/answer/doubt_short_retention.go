@@ -98,7 +98,7 @@ func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
 	o := j.scenario.in.Omissions(plan)
 	for i := range o.Description.Topics {
 		t := &o.Description.Topics[i]
-		isTyped := j.scenario.in.Input.Settings.Has("retention.ms", t.Name+":retention.ms")
+		isTyped := j.isTypedFor(t.Name, conf.RetentionMs)
 		// Beside a measured size, the retention time describes today, and is no requirement.
 		if !isTyped || plan.OneTopic && i != o.Selected || cluster.SizeOf(t) != nil || cluster.LogOf(o.Description, t).RetentionBytes < 0 {
 			continue
@@ -115,7 +115,8 @@ func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
 		if cut := why.CutShort(s); cut != nil && !log.Compact && needed-segment > log.RetentionBytes {
 			m := missedRetention{cut: *cut, needed: needed}
 			needsNoName := plan.OneTopic && j.scenario.in.Input.SelectionNeedsNoName
-			if !needsNoName && (len(o.Description.Topics) > 1 || j.scenario.in.Input.Settings.Has(t.Name+":retention.bytes")) {
+			isOwnLimit := func(p conf.Edit) bool { return p.Topic == t.Name && p.Sets(conf.RetentionBytes) }
+			if !needsNoName && (len(o.Description.Topics) > 1 || slices.ContainsFunc(j.scenario.in.Input.Settings, isOwnLimit)) {
 				m.topic = t.Name
 			}
 			missed = append(missed, m)
@@ -128,7 +129,12 @@ func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
 func (j *job) hasOwnSizeLimit(t *cluster.Topic) bool {
 	today := j.scenario.in.Today().Topic(t.Name)
 	inFiles := today.Overrides.Get("retention.bytes") != "" || today.Brokers.Get("log.retention.bytes") != ""
-	return inFiles || j.scenario.in.Input.Settings.Has("retention.bytes", "log.retention.bytes", t.Name+":retention.bytes")
+	return inFiles || j.isTypedFor(t.Name, conf.RetentionBytes) || j.scenario.in.Input.Settings.Has("log.retention.bytes")
+}
+
+// isTypedFor reports whether the settings have a key for a topic, with its name or for all topics.
+func (j *job) isTypedFor(topic string, key conf.ID) bool {
+	return slices.ContainsFunc(j.scenario.in.Input.Settings, func(p conf.Edit) bool { return p.Sets(key) && (p.Topic == "" || p.Topic == topic) })
 }
 
 // checkedAdvice is some settings, as a service judges them.

@@ -89,7 +89,7 @@ func (j *job) withNeededLimits(offer *provider.Service, first conf.Edits) (_ con
 	if sized.StorageBytes == nil {
 		return nil, ""
 	}
-	settings = append(settings, conf.ReadEdit(sized.StorageKey, provider.SizeText(*sized.StorageBytes)))
+	settings = append(settings, conf.Edit{Key: sized.StorageKey, Value: provider.SizeText(*sized.StorageBytes)})
 	if !accepts(settings) {
 		return nil, ""
 	}
