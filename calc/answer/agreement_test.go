@@ -33,7 +33,7 @@ func pairs(text string) (settings []core.Pair) {
 	return settings
 }
 
-func edits(text string) conf.Edits { return edits(text) }
+func edits(text string) conf.Edits { return link.Pairs(pairs(text)).Edits() }
 
 func ask(t require.TestingT, s *answer.Scenario, q answer.Question) *answer.Answer {
 	a, err := answer.Ask(context.Background(), s, q)
