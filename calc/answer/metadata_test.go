@@ -28,3 +28,15 @@ func TestMetadataOfALinkWithoutTopics(t *testing.T) {
 		assert.Equal(t, c.advised, a.Detail.(*core.MetadataFinding).Least.Advised, c.settings)
 	}
 }
+
+func TestTheNameOfATopicDoesNotMakeItTiered(t *testing.T) {
+	t.Parallel()
+	finding := func(setting string) *core.MetadataFinding {
+		return ask(t, load("brokers=3 disk=2TB "+setting), answer.Metadata{}).Detail.(*core.MetadataFinding)
+	}
+	for _, name := range []string{"sensors", "remote-sensors", "local.sensors"} {
+		assert.Nil(t, finding(name+":topic.produce=5MB/s"), name)
+	}
+	assert.NotNil(t, finding("sensors:topic.produce=5MB/s sensors:remote.storage.enable=true"))
+	assert.NotNil(t, finding("__remote_log_metadata:retention.ms=7d"))
+}
