@@ -1,6 +1,8 @@
 package problem
 
 import (
+	"strings"
+
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -37,7 +39,7 @@ func (q Question) heldConfig(topic string) map[string]int64 {
 func (q Question) heldSettings() (settings conf.Edits) {
 	for _, h := range q.held {
 		value := units.Millis(h.Value).Text()
-		if q.For == SizeLimit {
+		if strings.HasSuffix(h.Key, ".bytes") {
 			value = units.Bytes(h.Value).ShortText()
 		}
 		settings = append(settings, conf.Edit{Topic: h.Topic, Key: h.Key, Value: value})

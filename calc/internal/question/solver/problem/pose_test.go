@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem/problemtest"
 	"github.com/partsize/partsize/calc/internal/question/solver/progress"
@@ -111,4 +112,20 @@ func TestAVariantLeavesItsProblemAsItWas(t *testing.T) {
 	assert.Equal(t, units.Bytes(4e12), p.ForBrokersWith(4e12).template.Disk())
 
 	assert.Equal(t, []any{Retention, 6, 1, false, true, units.Bytes(2e12)}, []any{p.target, p.brokers, p.racks, p.template.Balanced, p.reservesInternal, p.template.Disk()})
+}
+
+// Without a throughput, a question about the retention time is answered with a size limit.
+func TestAHeldValueHasTheUnitOfItsKey(t *testing.T) {
+	t.Parallel()
+	const topics = "a:partitions=6 a:retention.bytes=2TB b:partitions=6 b:retention.bytes=2TB brokers=3 disk=2TB"
+	for _, asked := range []Target{SizeLimit, Retention} {
+		q := Question{For: asked, Named: scenario.Named{Set: []string{"a", "b"}}, IgnoreSolved: true}
+		p, err := Pose(problemtest.Load("", string(asked), topics), q, progress.New(nil))
+		require.NoError(t, err, asked)
+
+		rest, err := p.Sparing([]string{"a"}, []HeldValue{{"a", "retention.bytes", 500e9}}, progress.New(nil))
+		require.NoError(t, err, asked)
+		assert.Equal(t, []int{1}, rest.Varied(), asked)
+		assert.Equal(t, units.Bytes(500e9), cluster.LogOf(rest.Topics(), &rest.Topics().Topics[0]).RetentionBytes, asked)
+	}
 }
