@@ -126,9 +126,6 @@ func (po poser) takeBrokers() {
 	p := po.problem
 	d := p.topics
 	p.template = cluster.BrokersOf(d)
-	if p.question.For == SizeLimit { // every replica can reach it, whatever it holds today
-		p.template.Used = nil
-	}
 	p.template.Seeds = p.question.Seeds
 	if len(d.Brokers) == 0 { // the template needs at least one broker to copy
 		p.template.Brokers = usage.DefaultSite().Brokers

@@ -72,6 +72,7 @@ func (po poser) applyTarget(topics topicStates) error {
 	p.adjustments.DefaultRetention = !topics.limited && !p.inferred() && !p.target.IsTopicLimit()
 	err := errors.Join(po.checkStorage(), po.checkHardware("brokers", p.brokers > 0), po.chooseSolvedTopics(topics))
 	po.countVariedApart()
+	po.forgetTodaysSizes()
 	return err
 }
 

@@ -77,6 +77,15 @@ func (po poser) countVariedApart() {
 	p.unknownRates = cluster.UnknownRatesOf(p.topics)
 }
 
+// forgetTodaysSizes admits the placements that today's usage rules out, because every replica can reach a solved size limit, whatever it
+// holds today. Listed levels stay: with disk.used=20%,40%,70%, the last disk may have over half of the replicas.
+func (po poser) forgetTodaysSizes() {
+	p := po.problem
+	if used := p.template.Used; p.CountsAtSolvedLimit() && used != nil && (used.Levels == nil || p.LimitsByTime()) {
+		p.template.Used = nil
+	}
+}
+
 // LimitsByTime reports whether the size limit has no disk or storage to fit.
 func (p *Problem) LimitsByTime() bool {
 	hasSpace := p.disk > 0 && p.service.PerBroker() || p.service.Option("storage") != ""

@@ -60,6 +60,12 @@ func (p Problem) WithOnePlacement() *Problem {
 	return &p
 }
 
+// WithoutListedLevels returns the problem in which the replicas lie as Kafka places them, whatever disk.used lists.
+func (p Problem) WithoutListedLevels() *Problem {
+	p.template.Used = nil
+	return &p
+}
+
 // WithTopics returns the problem for the same topics with other settings or partition counts.
 func (p Problem) WithTopics(topics *cluster.Description) *Problem {
 	p.topics = topics

@@ -48,6 +48,14 @@ func unknownOf(pr *prober) unknown {
 // The attempt may be for a variant of p, and has that as its Problem. For example, an assumed partition count depends on the solved load,
 // so a second search may be needed to find the value that fits once it is entered.
 func Solve(p *problem.Problem, meter *progress.Meter, limits Limits) (*Attempt, error) {
+	if p.LimitsBySpace() && p.Template().Used != nil {
+		return lowerLimitOfBoth(p, meter, limits)
+	}
+	return solveWithCounts(p, meter, limits)
+}
+
+// solveWithCounts searches again if the solved value changes an assumed partition count.
+func solveWithCounts(p *problem.Problem, meter *progress.Meter, limits Limits) (*Attempt, error) {
 	a, err := solveOnce(p, meter, limits)
 	// If the disk or the brokers are solved for, the load is given, so the assumed counts are final.
 	if err != nil || !a.Fits || p.Target().IsHardware() {

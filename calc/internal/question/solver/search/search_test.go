@@ -157,3 +157,24 @@ func TestACanceledSearchStops(t *testing.T) {
 	_, err := Solve(pose(t, "", problem.Retention, orders+"brokers=3 disk=2TB"), progress.New(func(int) bool { return false }), Limits{})
 	assert.ErrorIs(t, err, cluster.ErrStopped)
 }
+
+// Listed levels may come from the number of replicas on a disk, or from their sizes, so a size limit must fit either way.
+func TestASizeLimitFitsTheListedDisksAndAnyPlacement(t *testing.T) {
+	t.Parallel()
+	const room = 0.8 * 2e12
+	for settings, want := range map[string]float64{
+		"disk.used=20%,40%,70% partitions=12": room / (12 * 70. / 130), // the fullest disk's share of the replicas
+		"disk.used=43%,43%,43% partitions=12": room / 4,
+		"disk.used=70% partitions=12":         room / 4,
+		"disk.used=50%,50%,51% partitions=4":  room / 2, // some broker has two
+	} {
+		for _, asked := range []problem.Target{problem.SizeLimit, problem.Retention} { // without a throughput, both get a size limit
+			s := problemtest.Load("", string(asked), "brokers=3 disk=2TB replication.factor=1 retention.ms=-1 "+settings)
+			p, err := problem.Pose(s, problem.Question{For: asked}, progress.New(nil))
+			require.NoError(t, err, settings)
+			a, err := Solve(p, progress.New(nil), Limits{})
+			require.NoError(t, err, settings)
+			assert.InEpsilon(t, want, float64(a.SizeLimit), 0.02, "%s for %s", settings, asked)
+		}
+	}
+}

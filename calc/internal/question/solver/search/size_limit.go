@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/problem"
+	"github.com/partsize/partsize/calc/internal/question/solver/progress"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -242,4 +243,18 @@ func (a *Attempt) RaisedLimits() (topics []int) {
 		}
 	}
 	return topics
+}
+
+// lowerLimitOfBoth solves for the size limit on disks whose levels are listed. Those may show how many replicas each disk has, or only how
+// large they are today, so the limit must fit either way. For example, 4 partitions can fill 3 disks equally, and one disk still has two.
+func lowerLimitOfBoth(p *problem.Problem, meter *progress.Meter, limits Limits) (*Attempt, error) {
+	placed, err := solveWithCounts(p.WithoutListedLevels(), meter, limits)
+	if err != nil || !placed.Fits {
+		return placed, err
+	}
+	listed, err := solveWithCounts(p, meter, limits)
+	if err != nil || !listed.Fits || listed.Value() < placed.Value() {
+		return listed, err
+	}
+	return placed, nil
 }
