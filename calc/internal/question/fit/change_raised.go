@@ -17,7 +17,7 @@ import (
 
 // This file finds the settings that a change has raised.
 
-// raise is one such setting. today is 0 for a new topic.
+// raise is a setting that a change has raised, such as retention.ms from 1d to 7d. today is 0 for a new topic.
 type raise struct {
 	topic, key    string
 	today, wanted int64

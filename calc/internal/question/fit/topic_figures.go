@@ -18,7 +18,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file has the table and the chart of a topic that has a throughput.
+// This file has the table, the chart and the age of the records of a topic that has a throughput.
 
 // figures returns the figures that the headline, the findings and the bar do not have.
 func (t *Topic) figures(answer *why.Answer) layout.Table {

@@ -19,7 +19,7 @@
 //   - describer, in describe.go, fills the solution. summary.go writes its sentences, and misfit.go says why nothing fits. placements.go
 //     solves for the other placement, and leading.go chooses the figure that leads. given_limits.go and size_limit_at_traffic.go have the
 //     two answers that lead instead of the solved value. cost.go, rule_of_thumb.go, service_order.go and plan.go each add one part.
-//   - unknown has the words and the kinds of fixes of one target, each in its unknown_*.go. words.go writes any value.
+//   - unknown has the words, findings and kinds of fixes of one target, each in its unknown_*.go. words.go writes any value.
 //   - cases, in cases*.go, adds a lost broker, a lost rack and doubled throughput.
 //   - sheet, in breakdown*.go, writes the sum. cluster.go uses it for a cluster for which nothing is solved.
 //   - adviser, in fixes*.go, finds and tests fixes and alternatives. losses, in loss.go, says which records a value or a fix deletes.

@@ -148,7 +148,7 @@ func (dr *drafter) statusOfTodaysUploads() string {
 	return brief.Tight
 }
 
-// addKeys adds the gap for the topics of [problem.Problem.weighKeys].
+// addKeys adds the gap for the compacted topics without a number of keys; see [problem.Adjustments].
 func (dr *drafter) addKeys(own *brief.Entry) {
 	p := dr.problem
 	if names := slices.Concat(p.Adjustments().Keyless, p.Adjustments().AtTodaysSize); names != nil {

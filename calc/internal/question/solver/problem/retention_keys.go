@@ -42,7 +42,7 @@ func TimeOnDisk(in core.Input) units.Millis {
 	return in.Value(conf.RetentionMs)
 }
 
-// SolvesFor reports whether a key of a topic without tiered storage is the limit that is solved for.
+// SolvesFor reports whether a key is retention.ms or retention.bytes, and that limit is solved for.
 func (p *Problem) SolvesFor(key string) bool {
 	return p.target == Retention && key == "retention.ms" || p.target == SizeLimit && key == "retention.bytes"
 }

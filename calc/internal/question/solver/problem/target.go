@@ -53,7 +53,8 @@ func (po poser) chooseTarget(topics topicStates) (target Target, err error) {
 	if target = p.question.For; target == "" {
 		target, err = po.openTarget(topics)
 	}
-	if target == Retention && topics.idle && p.unknownRates.Any() { // without a throughput, only a size can be solved for
+	// A time takes no space without a throughput, so "--for retention partitions=12 brokers=3 disk=2TB" gets a size limit.
+	if target == Retention && topics.idle && p.unknownRates.Any() {
 		return SizeLimit, nil
 	}
 	return target, err
