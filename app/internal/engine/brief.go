@@ -99,12 +99,7 @@ func gauges(a *answer.Answer, bars []answer.Bar) (all []view.Gauge) {
 
 // fixAction returns the button that applies a fix. ok is false if the fix changes no setting.
 func (j *job) fixAction(fix answer.Fix) (action view.Action, ok bool) {
-	var pairs view.Pairs
-	for _, setting := range fix.Settings {
-		key, value, _ := strings.Cut(setting, "=")
-		pairs = append(pairs, view.Pair{Key: key, Value: value})
-	}
-	pairs = j.settingsFor(pairs...)
+	pairs := j.settingsFor(link.PairsOf(fix.Edits)...)
 	action = view.Action{Label: strings.Join(fix.Settings, " "), Act: view.ActFix, Effect: fix.Effect}
 	action.MayCost = fix.Caution != "" || fix.TradesSpace || j.Options.Get(link.Service) != ""             // a service's fix may need a new topic, or leave a threshold reached
 	if j.Options.Get(link.MoreTopics) == "" && link.MainTopicName(j.Settings) == link.MainTopicName(nil) { // the only topic has no name of its own

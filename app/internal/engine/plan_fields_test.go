@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 )
 
 func TestAFixCountsManyTopicsWithOneValue(t *testing.T) {
 	t.Parallel()
-	settings := []string{"audit:retention.ms=7d"}
+	settings := conf.Edits{conf.RetentionMs.ToText("7d").For("audit")}
 	for i := range 130 {
-		settings = append(settings, fmt.Sprintf("t%d:retention.ms=57h", i))
+		settings = append(settings, conf.RetentionMs.ToText("57h").For(fmt.Sprint("t", i)))
 	}
 	j := job{Plan: &view.Document{}}
 	assert.Equal(t, "Keep audit for 7 days. Keep 130 topics for 2\u00a0d\u00a09\u00a0h", j.fixLabels(settings))
