@@ -6,7 +6,7 @@ func TestGuardsAdviceStatesItsLossAndNoOther(t *testing.T) {
 	const (
 		cluster      = "--advice brokers=3 disk=1TB "
 		limit        = "--advice --for=retention.bytes brokers=3 "
-		loses, keeps = `LOSES \[\{`, `LOSES \[\]`
+		loses, keeps = `LOSES \[\w`, `LOSES \[\]`
 		hasThreshold = "deletes records if a partition"
 		stepDeletes  = `set this on the topic; deletes`
 	)
@@ -15,7 +15,7 @@ func TestGuardsAdviceStatesItsLossAndNoOther(t *testing.T) {
 		"so does a retention that never applies": {limit + "disk=100GB partitions=1 throughput=100kB/s --with retention=-1", loses, hasThreshold},
 		"an assumed retention goes unsaid":       {"--advice --plan=retention.bytes a:topic.size=100GB brokers=3 disk=3TB --with a:retention.bytes=1GB", "assumes that the retention time is 7 days", ""},
 		"an unknown retention gets a threshold":  {limit + "disk=1TB fewer racked throughput=100kB/s --with retention=30d", "The change deletes records of orders", ""},
-		"the known traffic hides a loss":         {limit + "disk=300GB shorter clicks throughput=1MB/s log.retention.hours=500", `LOSES \[\{orders:retention.bytes`, ""},
+		"the known traffic hides a loss":         {limit + "disk=300GB shorter clicks throughput=1MB/s log.retention.hours=500", `LOSES \[orders:retention.bytes`, ""},
 		"no limit at all deletes records":        {limit + "disk=1TB broker measured scheduled throughput=1MB/s a:oldest.record=20d", "^0 ", "deletes records of topic a"},
 		"a typed throughput explains no size":    {"--advice --for=retention.bytes sizes throughput=100kB/s", `retention.bytes=10\dGB`, "The change deletes records"},
 		"a new policy hides behind a threshold":  {cluster + "compacted throughput=1kB/s cleanup.policy=delete retention=3d retention.bytes=400GB", loses, hasThreshold},
