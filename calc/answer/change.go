@@ -23,7 +23,7 @@ func (j *job) plannedChange() (c change, ok bool) {
 	if before == nil || !after.Offer().HasBrokerDisks() && j.scenario.in.ChangesNothing() {
 		return c, false
 	}
-	c = change{ctx: j.ctx, before: &Scenario{in: before, progress: j.scenario.progress}, after: &Scenario{in: after, progress: j.scenario.progress}}
+	c = change{ctx: j.ctx, before: j.scenario.derived(before), after: j.scenario.derived(after)}
 	c.isPlanOfFiles = after.Input.Document.Baseline == nil
 	return c, true
 }
@@ -89,7 +89,7 @@ func (c change) withoutChange(changed *fit.Cluster, size units.Bytes, seeds int)
 		seeds = -1 // the curve is that of the transition, which draws its own placements
 	}
 	return scenario.Remember(changed.Disks.Scenario.Input.IdentityOfUnchanged().With("curve", size, seeds), func() (*fit.Curve, bool) {
-		same := &job{c.ctx, &Scenario{in: changed.Disks.Scenario.Unchanged(), progress: c.after.progress}}
+		same := &job{c.ctx, c.after.derived(changed.Disks.Scenario.Unchanged())}
 		unchanged, err := Cluster{Seeds: seeds}.withoutDetails().disks(same)
 		if err != nil {
 			return nil, false
@@ -133,7 +133,7 @@ func (c change) markProblemsOfBaseline(a *Answer, err error) (*Answer, error) {
 // Every question, fix and export counts on the higher one.
 func restReading(r cluster.RestReading) variation {
 	return func(s *Scenario) *Scenario {
-		return &Scenario{s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }), s.link, s.progress}
+		return s.varied(s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }))
 	}
 }
 
@@ -144,7 +144,7 @@ func (c change) addOtherReading(d *brief.Draft, compared *fit.Cluster, seeds int
 	if !ok || !compared.ExceedsLimit() && !compared.Fails() {
 		return
 	}
-	j := &job{c.ctx, &Scenario{in: in, progress: c.after.progress}}
+	j := &job{c.ctx, c.after.derived(in)}
 	if other, err := j.again(Cluster{Seeds: seeds}, restReading(r)).judge(); err == nil { // otherwise the question was canceled
 		compared.AddOtherReading(d, other.ofCluster().disks)
 	}

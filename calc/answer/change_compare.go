@@ -131,7 +131,7 @@ func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, before *Answe
 func (s *Scenario) forBaseline() *Scenario {
 	today := *s.in.FromTodaysUsage()
 	today.Input.IsBaseline = true
-	return &Scenario{&today, s.link, s.progress}
+	return s.varied(&today)
 }
 
 // addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.

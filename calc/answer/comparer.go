@@ -85,7 +85,7 @@ func (c comparer) clusters(settings conf.Edits) (today, changed *Scenario, all C
 	today = c.job.scenario.asToday()
 	changed = today.with(settings...)
 	if c.job.scenario.in.Input.IsCompared() {
-		today = &Scenario{in: c.job.scenario.in.BeforeChange(), progress: c.job.scenario.progress}
+		today = c.job.scenario.derived(c.job.scenario.in.BeforeChange())
 	}
 	return today, changed, all
 }

@@ -40,24 +40,6 @@ func (j *job) outageStep() (step conf.Edit, start, length units.Millis) {
 	return conf.Steps.To(fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())), start, length //text:no
 }
 
-// judge solves with room for the tolerated outage, so that every format has the value of the headline.
-func (q Size) judge(j *job) (*Answer, error) {
-	step, _, length := j.outageStep()
-	if length == 0 {
-		return q.solve(j)
-	}
-	a, err := q.solve(&job{j.ctx, j.scenario.with(step)})
-	if err != nil { // the problem is that of the user's input, or the input cannot have steps
-		return q.solve(j)
-	}
-	a.ofSize().hasOutage = true
-	a.amend(func(d *brief.Draft) {
-		d.When = d.Words().Say("with an outage of %s", length)
-		d.Unused = slices.DeleteFunc(slices.Clone(d.Unused), func(key string) bool { return key == toleratedOutage })
-	})
-	return a, nil
-}
-
 // weighOutageOfSolution adds the solution without room for the tolerated outage to one that has that room.
 func (j *job) weighOutageOfSolution(q Question, a *Answer) {
 	if r, isSize := a.result.(*sizeResult); !isSize || !r.hasOutage {

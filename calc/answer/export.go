@@ -104,7 +104,7 @@ func (c Change) fromPlannedToday(ctx context.Context) (_ Change, isNew bool) {
 	} else if slices.Contains(planned.Input.AddedTopics(), changed.topic.Name) {
 		return c, true
 	}
-	c.Before = (&Scenario{in: today, progress: c.After.progress}).edited(func(in *scenario.Input) { in.Selected = changed.topic.Name })
+	c.Before = c.After.derived(today).edited(func(in *scenario.Input) { in.Selected = changed.topic.Name })
 	return c, false
 }
 

@@ -132,7 +132,7 @@ func (r *clusterResult) startsEmpty() bool {
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
 func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
 	if today != nil && !s.in.Input.StatesToday && s.link == nil {
-		before := &Scenario{in: today, progress: s.progress}
+		before := s.derived(today)
 		c := change{ctx: ctx, before: before.forSelected().asToday(), after: s.asToday()}
 		if a, err := c.verdict(seeds); err == nil {
 			return a, nil
@@ -191,7 +191,7 @@ func (e *Exported) warnOfThroughput(ctx context.Context, changed *Scenario, toda
 	if e.Text == "" || today == nil {
 		return
 	}
-	warning := changed.tooEarly(ctx, (&Scenario{in: today, progress: changed.progress}).forSelected().asToday())
+	warning := changed.tooEarly(ctx, changed.derived(today).forSelected().asToday())
 	if warning == "" {
 		return
 	}

@@ -49,14 +49,14 @@ func (r *resolvedPlan) sizeLimits(ctx context.Context) sizeLimits {
 	if r.today == nil {
 		return sizeLimitsOf(ctx, nil, r.solved(), false)
 	}
-	return sizeLimitsOf(ctx, &Scenario{in: r.baseline(), progress: r.source.progress}, r.solved(), false)
+	return sizeLimitsOf(ctx, r.source.derived(r.baseline()), r.solved(), false)
 }
 
 // sizeLimits is [sizeLimitsOf] for the export of one topic.
 func (c Change) sizeLimits(ctx context.Context) sizeLimits {
 	before := c.Before
 	if today := c.today(); today != nil {
-		before = &Scenario{in: today, progress: c.After.progress}
+		before = c.After.derived(today)
 	}
 	limits := sizeLimitsOf(ctx, before, c.After, true)
 	return func(string) fit.SizeLimit { return limits("") }

@@ -31,7 +31,7 @@ func (r *resolvedPlan) partialChangeOf(ctx context.Context, settings conf.Edits)
 	if i := slices.IndexFunc(r.partial, func(s *partialChange) bool { return slices.Equal(s.settings, settings) }); i >= 0 {
 		return r.partial[i]
 	}
-	today := (&Scenario{in: r.baseline(), progress: r.source.progress}).asToday()
+	today := r.source.derived(r.baseline()).asToday()
 	c, err := today.in.Cluster()
 	if err != nil {
 		return nil
@@ -49,7 +49,7 @@ func (r *resolvedPlan) partialChangeOf(ctx context.Context, settings conf.Edits)
 	}
 	_, after := compared(ctx, today, today.with(applied...), false)
 	simulate := func(in *scenario.Scenario) *clusterResult {
-		a, err := Cluster{}.withoutDetails().judge(&job{ctx, &Scenario{in: in, progress: today.progress}})
+		a, err := Cluster{}.withoutDetails().judge(&job{ctx, today.derived(in)})
 		if err != nil {
 			return nil
 		}

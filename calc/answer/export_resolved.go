@@ -53,7 +53,7 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 		}
 	}
 	if len(scan) > 0 {
-		r.source = &Scenario{in: r.source.in.OnCluster(filesOf(scan)), progress: s.progress}
+		r.source = s.derived(r.source.in.OnCluster(filesOf(scan)))
 		r.today, a = nil, nil
 	}
 	if r.needs.Planned && r.needs.Needed || s.isBalanced() && s.in.Offer().HasBrokerDisks() {
@@ -64,7 +64,7 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 
 // resolve adds the answer of the scenario's own question, if it has one.
 func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err error) {
-	s = &Scenario{s.in.WithoutInferredTopic(), s.link, s.progress}
+	s = s.varied(s.in.WithoutInferredTopic())
 	if r.today != nil {
 		s.in = s.in.SparingTopics(r.today)
 	}

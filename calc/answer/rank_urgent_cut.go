@@ -27,7 +27,7 @@ func (a *Answer) addUrgentCut(d *brief.Draft, j *job) {
 	if !j.scenario.in.Today().IsRunning() || j.scenario.in.Input.IsCompared() && !j.scenario.in.ChangesNothing() || !isUrgent(d, disks) {
 		return
 	} else if j.scenario.in.Input.IsCompared() {
-		today = &Scenario{in: j.scenario.in.BeforeChange(), progress: j.scenario.progress}
+		today = j.scenario.derived(j.scenario.in.BeforeChange())
 	}
 	times := []units.Millis{0}
 	if j.scenario.in.Goals.Growth > 0 || disks.Description().ThroughputGrows() {

@@ -70,7 +70,7 @@ func (c change) checkService(q Service) (*Answer, error) {
 	if !c.after.in.Offer().HasBrokerDisks() {
 		return c.checkInstance(q)
 	}
-	a, err := q.byRules(&job{c.ctx, &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}})
+	a, err := q.byRules(&job{c.ctx, c.after.derived(c.after.in.FromEmpty())})
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (c change) checkInstance(q Service) (*Answer, error) {
 	if err != nil {
 		return nil, err
 	}
-	comparison, err := Compare{With: &Scenario{in: c.after.in.FromEmpty(), progress: c.after.progress}}.answer(&job{c.ctx, c.before})
+	comparison, err := Compare{With: c.after.derived(c.after.in.FromEmpty())}.answer(&job{c.ctx, c.before})
 	if invalid, ok := errors.AsType[*Invalid](err); ok && invalid.NeedsTopic {
 		comparison, err = c.answer(Cluster{})
 	}

@@ -34,12 +34,12 @@ func (q Size) solveChange(ctx context.Context, changed *Scenario) (*Answer, erro
 	today = today.asToday()
 	changed = changed.asToday()
 	if q.For == solver.Throughput {
-		changed = &Scenario{in: changed.in.WithOpenThroughput(today.in, q.Topic), progress: changed.progress}
+		changed = changed.derived(changed.in.WithOpenThroughput(today.in, q.Topic))
 	}
 	if added := changed.in.Input.AddedTopics(); q.Topic == "" && len(added) == 1 { // the existing topics are not in question
 		q.Topic = added[0]
 	}
-	changed = &Scenario{in: changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic), progress: changed.progress}
+	changed = changed.derived(changed.in.ReachingSomeTopic(today.in).ForSolving(string(q.For), q.Topic))
 	return change{ctx: ctx, before: today, after: changed}.solve(q)
 }
 
@@ -57,7 +57,7 @@ func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
 // solve searches from today's data, and then compares the solution with today.
 func (c change) solve(q Size) (*Answer, error) {
 	if q.For == solver.Retention || q.For == solver.SizeLimit {
-		c.after = &Scenario{c.after.in.Limiting(q.Topic), c.after.link, c.after.progress}
+		c.after = c.after.varied(c.after.in.Limiting(q.Topic))
 	}
 	before, after := compared(c.ctx, c.before, c.after, false)
 	if today, err := before.in.Cluster(); err != nil {

@@ -255,7 +255,7 @@ func (t *PlanTab) SolveFor(question string, fields ...view.Pair) {
 	})
 }
 
-// UseSolution enters the solution into its fields, together with some others. No other action does.
+// UseSolution enters the solution into its fields, together with some others.
 func (t *PlanTab) UseSolution(others ...view.Pair) {
 	t.SetFields("", slices.Concat(t.Solved, others)...)
 }

@@ -5,7 +5,7 @@
 //
 //	problem.Pose   checks the input, and fills in the defaults. Nothing changes a problem afterwards.
 //	search.Solve   tries values, and returns the best attempt. It has figures and typed reasons, and no sentence.
-//	describe       makes a [Solution] of that attempt, in this package.
+//	describer      makes a [Solution] of that attempt, in this package.
 //
 // To try something else, such as a fix or the other placement, ask the problem for a variant, and solve that. The [Result] of a solution is
 // plain data that survives encoding/json.
