@@ -2,6 +2,7 @@ package provider
 
 import (
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -44,7 +45,7 @@ var ibmEventStreams = Service{
 		{Key: "retention.bytes", Value: "1GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "segment.index.bytes", Value: "10MiB"},
 		{Key: "retention.ms", Value: "24h"}, {Key: "segment.ms", Value: "7d"}, {Key: "replication.factor", Value: "3"},
 	},
-	Aliases: conf.Edits{
+	Aliases: []core.Pair{
 		{Key: "log.segment.size", Value: "segment.bytes"}, {Key: "segment.size", Value: "segment.bytes"},
 		{Key: "segment.index.size", Value: "segment.index.bytes"}, {Key: "log.segment.index.size", Value: "segment.index.bytes"},
 	},

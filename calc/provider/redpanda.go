@@ -20,7 +20,7 @@ var redpanda = Service{
 	Name:          "Redpanda",
 	Defaults:      conf.Edits{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
 	TopicDefaults: []TopicDefault{{Tiered, "local.retention.ms", "1d"}, {Compacting, "segment.bytes", "256MiB"}},
-	Aliases: conf.Edits{
+	Aliases: []core.Pair{
 		{Key: "redpanda.remote.write", Value: "remote.storage.enable"},
 		{Key: "retention.local.target.ms", Value: "local.retention.ms"}, {Key: "retention.local.target.bytes", Value: "local.retention.bytes"},
 	},

@@ -121,8 +121,8 @@ func TestKeysExist(t *testing.T) {
 			assert.True(t, option || fact || setting, "%s/%s: %s", s.ID, s.Rules[i].ID, key)
 		}
 		for _, a := range s.Aliases {
-			_, _, known := core.SettingOf(a.Target())
-			assert.False(t, known, "%s is Kafka's own name", a.Target())
+			_, _, known := core.SettingOf(a.Key)
+			assert.False(t, known, "%s is Kafka's own name", a.Key)
 			_, _, known = core.SettingOf(a.Value)
 			assert.True(t, known, a.Value)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -14,9 +15,9 @@ import (
 type Service struct {
 	ID       string
 	Name     string
-	Plans    []Plan     // empty if the service has a single plan
-	Defaults conf.Edits // topic defaults that differ from Kafka's
-	Aliases  conf.Edits // names that the service uses for Kafka's keys: name, key
+	Plans    []Plan      // empty if the service has a single plan
+	Defaults conf.Edits  // topic defaults that differ from Kafka's
+	Aliases  []core.Pair // names that the service uses for Kafka's keys: name, key
 	Rules    []Rule
 	// TopicDefaults apply to some topics only, and override Defaults.
 	TopicDefaults []TopicDefault
