@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -105,7 +105,7 @@ func (j *job) doubtReplication(d *brief.Draft, q Question, sc gapScope, fails bo
 }
 
 // exceeds reports whether the fullest disk is above the maximum usage, in normal operation or after a failure that it must survive.
-func (a *Answer) exceeds(limit usage.Limit) bool {
+func (a *Answer) exceeds(limit goal.Limit) bool {
 	if r, isCluster := a.result.(*clusterResult); isCluster {
 		return limit.Status(r.disks.Worst.Peak, r.disks.Worst.Size) != brief.OK
 	}

@@ -3,8 +3,8 @@ package answer
 import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
@@ -65,7 +65,7 @@ func (j *job) noteSharedVolume(a *Answer) {
 }
 
 // diskStatus returns the status of an answer without its gaps.
-func (a *Answer) diskStatus(limit usage.Limit) string {
+func (a *Answer) diskStatus(limit goal.Limit) string {
 	switch {
 	case a.Status == Fails:
 		return brief.Fails

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/model/permit"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -139,7 +140,7 @@ func TestGuardsALaterMoveKeepsTheStepsOfAnEarlierOne(t *testing.T) {
 func TestGuardsAMoveToANearlyFullDiskIsPlannedLast(t *testing.T) {
 	for used, want := range map[units.Bytes][]int32{500 * units.MiB: {0, 1}, 900 * units.MiB: {1, 0}} {
 		o, today := provenRollout()
-		o.ledger.Limit = usage.LimitAt(80)
+		o.ledger.Limit = goal.LimitAt(80)
 		o.ledger.Dir(permit.Place{Broker: 2, Path: "/a"}).Used = used
 		listed := o.realCluster.topics["orders"]
 		listed.Partitions.N, listed.Replicas[1] = 2, []int32{1, 3}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/permit"
@@ -31,7 +32,7 @@ type realCluster struct {
 	lagging   map[placement.Partition]bool            // a replica on a running broker is out of sync, so balancing leaves them alone
 	partial   bool                                    // the sizes are those of only some topics
 	version   units.Version                           // as in [permit.Cluster]
-	limit     usage.Limit                             // the same
+	limit     goal.Limit                              // the same
 
 	unreached []int32 // the brokers that a scan could not connect to, and whose log directories no other file lists
 

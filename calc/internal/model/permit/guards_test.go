@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -27,7 +27,7 @@ type guarded struct {
 func on(broker int32, path string) Replica { return Replica{Place{broker, path}, 100 * gb} }
 
 func newGuarded() *guarded {
-	g := &guarded{Limit: usage.LimitAt(80), Version: units.V4_3}
+	g := &guarded{Limit: goal.LimitAt(80), Version: units.V4_3}
 	for i, rack := range []string{"x", "y", "z", "x", "y"} {
 		dirs := []Dir{{Path: "/a", Size: 1000 * gb, Used: 500 * gb}, {Path: "/b", Size: 1000 * gb, Used: 500 * gb}}
 		g.Brokers = append(g.Brokers, Broker{ID: int32(i + 1), Rack: rack, State: Running, Dirs: dirs})
@@ -173,7 +173,7 @@ func TestWhatProtectsAnotherLogDirectory(t *testing.T) {
 		"it is half full":          {nothing, nil, 0},
 		"it is nearly full":        {tightNeighbour, cordon, 0},
 		"it is at the limit":       {neighbourAtLimit, nil, 0},
-		"the limit is lower":       {all(neighbourAtLimit, func(g *guarded) { g.Limit = usage.LimitAt(70) }), cordon, 0},
+		"the limit is lower":       {all(neighbourAtLimit, func(g *guarded) { g.Limit = goal.LimitAt(70) }), cordon, 0},
 		"it has room":              {func(g *guarded) { g.neighbour().Used = 880 * gb }, nil, 0},
 		"the copy would fill it":   {func(g *guarded) { g.neighbour().Used = 900 * gb }, cordon, 0},
 		"a replica takes that":     {func(g *guarded) { g.neighbour().Used, g.neighbour().Incoming = 880*gb, gb }, cordon, 0},
@@ -345,7 +345,7 @@ func TestGuardsADetourLeavesRoomForWrites(t *testing.T) {
 		used, copied units.Bytes
 		cordons      bool
 	}{{940e9, 59e9, true}, {940e9, 41e9, true}, {940e9, 39e9, false}, {990e9, 1e9, true}, {990e9, 0, false}} {
-		l := New(Cluster{Limit: usage.LimitAt(80), Version: units.V4_3, Brokers: []Broker{
+		l := New(Cluster{Limit: goal.LimitAt(80), Version: units.V4_3, Brokers: []Broker{
 			{ID: 1, State: Running, Dirs: []Dir{{Path: "/a", Size: 1e12, Used: 500e9}}},
 			{ID: 2, State: Running, Dirs: []Dir{{Path: "/a", Size: 1e12}, {Path: "/b", Size: 1e12, Used: c.used}}},
 		}})

@@ -3,14 +3,14 @@ package permit
 import (
 	"slices"
 
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // Cluster is a running cluster before a reassignment.
 type Cluster struct {
 	Brokers []Broker
-	Limit   usage.Limit
+	Limit   goal.Limit
 	// Version is that of the oldest broker. It is 0 unless a scan shows it, and with it the cordons that are set.
 	Version units.Version
 	// Repairs lets a lost replica be replaced in a rack that has the partition. The caller must then count those partitions.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/placement"
 	"github.com/partsize/partsize/calc/units"
@@ -25,7 +26,7 @@ type Cluster struct {
 	Today    *Today // nil unless the files show a running cluster
 
 	// UsageLimit is zero if it is unknown.
-	UsageLimit Limit
+	UsageLimit goal.Limit
 
 	Divisible Divisible
 	Used      *Used // may be nil

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -32,7 +33,7 @@ type Disk struct {
 	Before, After Dir
 	Located       bool // Before and After are the same log directory
 	Fullest       Dir  // after the change
-	Limit         usage.Limit
+	Limit         goal.Limit
 	Exceeded      bool
 	// Filling names the topics that the change makes grow without end, at a known throughput.
 	Filling []string

@@ -9,12 +9,12 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -143,7 +143,7 @@ func (m *model) readSettings() (problems []error) {
 	return problems
 }
 
-func (m *model) limit() usage.Limit { return m.in.Goals.UsageLimit() }
+func (m *model) limit() goal.Limit { return m.in.Goals.UsageLimit() }
 
 // settingsOf returns the what-ifs of a topic. Later ones win.
 func (w *whatIfs) settingsOf(topic string) conf.Edits {

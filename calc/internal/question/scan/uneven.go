@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/model/balance"
 	"github.com/partsize/partsize/calc/internal/model/snapshot"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -183,7 +183,7 @@ func (m *model) balancedCluster(volumes []*volume, disks []balance.Disk) balance
 
 // gainsLittle reports whether the fullest volume is within the limit today, and another would be about as full after balancing.
 // That happens if the plan has ignored other data on the volumes.
-func (s *spread) gainsLittle(limit usage.Limit) bool {
+func (s *spread) gainsLittle(limit goal.Limit) bool {
 	before := format.Permille(s.fullest.used(), s.fullest.total)
 	isWithinLimit := s.fullest.total > 0 && limit.Status(s.fullest.used(), s.fullest.total) == brief.OK
 	return isWithinLimit && format.Permille(s.balanced.Bytes, s.balanced.Size) > before-before/20

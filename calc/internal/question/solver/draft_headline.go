@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
@@ -63,7 +63,7 @@ func (dr *drafter) headlineFact() brief.Part {
 }
 
 // judgeTodaysThroughput sets the status if the highest throughput was solved for unasked, and is below today's.
-func (dr *drafter) judgeTodaysThroughput(own *brief.Entry, limit usage.Limit) {
+func (dr *drafter) judgeTodaysThroughput(own *brief.Entry, limit goal.Limit) {
 	a := dr.attempt
 	// If some topic has a throughput (Others), a.Traffic is the factor by which it can grow. Otherwise a.Traffic is a rate, and there is
 	// nothing to judge.

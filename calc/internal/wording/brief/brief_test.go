@@ -11,9 +11,9 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/markup/layout"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -23,7 +23,7 @@ var verdict = brief.Finding{Fact: brief.Text("Verdict")}
 
 func disk(gigabytes units.Bytes, gaps ...gap.Gap) brief.Draft {
 	return with(brief.Draft{
-		Question: "Input", Limit: usage.LimitAt(80), Units: format.Decimal, Gaps: gaps,
+		Question: "Input", Limit: goal.LimitAt(80), Units: format.Decimal, Gaps: gaps,
 		Bars: []brief.Bar{{Label: "1 /data", Peak: gigabytes * 1e9, Size: 100e9}, {Label: "Rack lost", Peak: 200e9, Size: 100e9, Aside: true}},
 	}, answer(verdict))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -19,7 +20,7 @@ type Fit struct {
 	// OrBroker reports that disks which survive a lost rack are fullest after a lost broker.
 	OrBroker bool
 	Until    units.Millis // if not 0, the usage still grows after this simulated time
-	Limit    usage.Limit  // the one that Tight exceeds
+	Limit    goal.Limit   // the one that Tight exceeds
 }
 
 // Phrase returns words such as "the data fits:".
@@ -232,7 +233,7 @@ const Month = 30 * units.Day
 // Outgrown is a disk that a growing throughput takes above the maximum usage.
 type Outgrown struct {
 	Disk     Fullest
-	Limit    usage.Limit
+	Limit    goal.Limit
 	At, Full units.Millis // Full is 0 if the disk does not fill up within the horizon
 }
 
@@ -335,7 +336,7 @@ func (DeletesRecords) Phrase(w Words) Phrase { return w.Say("the change deletes 
 // AboveLimit is a disk of a running cluster that exceeds the maximum usage, and does not fill up.
 type AboveLimit struct {
 	Usage Usage
-	Limit usage.Limit
+	Limit goal.Limit
 	At    units.Millis // 0 if it does so from the start
 	Until units.Millis // if not 0, the usage still grows after this simulated time
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -15,7 +16,7 @@ import (
 type Event struct {
 	Stages  usage.Stages
 	Restore *Restore // nil without a shorter retention
-	Limit   usage.Limit
+	Limit   goal.Limit
 	// Enlarged and MaxSize are as in [Bar], if autoscaling changes the sizes of the stages.
 	Enlarged Enlargement
 	MaxSize  units.Bytes

@@ -1,10 +1,13 @@
 package brief
 
-import "github.com/partsize/partsize/calc/internal/model/usage"
+import (
+	"github.com/partsize/partsize/calc/internal/base/goal"
+	"github.com/partsize/partsize/calc/internal/model/usage"
+)
 
 // Goal is the usage limit with its reason. Without a service, Ceiling is the zero value.
 type Goal struct {
-	Limit   usage.Limit
+	Limit   goal.Limit
 	Ceiling usage.Ceiling
 }
 
@@ -17,7 +20,7 @@ func (g Goal) Phrase(w Words) Phrase {
 		reason = w.Join(", ", w.Say("%s at %d %%", acts.action(w, nil), c.Percent), proviso(c))
 	case c.Free > 0:
 		reason = w.Join(", ", w.Say("%s with less than %s free", acts.action(w, nil), c.Free), proviso(c))
-	case usage.LimitAt(c.Advised) == g.Limit && g.Limit.Share < usage.DefaultMaxUsage:
+	case goal.LimitAt(c.Advised) == g.Limit && g.Limit.Share < usage.DefaultMaxUsage:
 		reason = w.Say("%s alerts above that", c.Service)
 	}
 	return w.Say("the limit is %s, because %s", g.Limit, reason)

@@ -2,7 +2,7 @@ package brief
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -13,7 +13,7 @@ type LevelsOff struct {
 	Disk Fullest
 	Amount
 	After units.Millis
-	Above usage.Limit // the limit that the level exceeds, or zero
+	Above goal.Limit // the limit that the level exceeds, or zero
 }
 
 // Phrase returns words such as "the fullest broker should level off at 76 % after 3 d".

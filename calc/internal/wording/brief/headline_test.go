@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -126,11 +126,11 @@ func TestMeasuredVolumeIsFullWithoutRoomForABatch(t *testing.T) {
 		units.MiB + 12:  {brief.Tight, "99 %"},
 		200 * units.GiB: {brief.OK, "57 %"},
 	} {
-		b := brief.Draft{Limit: usage.LimitAt(80), Bars: []brief.Bar{{Label: "Disk", Used: size - free, Size: size}}}.Brief()
+		b := brief.Draft{Limit: goal.LimitAt(80), Bars: []brief.Bar{{Label: "Disk", Used: size - free, Size: size}}}.Brief()
 		assert.Equal(t, want.status, b.Status, "%d free", free)
 		assert.Contains(t, b.Screen(brief.Style{}), " "+want.share, "%d free", free)
 	}
-	planned := brief.Draft{Limit: usage.LimitAt(80), Bars: []brief.Bar{{Peak: size - 1, Size: size}}}
+	planned := brief.Draft{Limit: goal.LimitAt(80), Bars: []brief.Bar{{Peak: size - 1, Size: size}}}
 	assert.Equal(t, brief.Tight, planned.Brief().Status, "a simulation counts every byte")
 }
 
@@ -149,7 +149,7 @@ func TestUsageAboveTheLimitComesBeforeAGap(t *testing.T) {
 		80e9: "The result is unknown without the throughput. So far, the disk is at 80 % (80 GB of 100 GB) now",
 		81e9: "The disk is at 81 % (81 GB of 100 GB) now; the rest is unknown without the throughput",
 	} {
-		d := brief.Draft{Limit: usage.LimitAt(80), Units: format.Decimal, Bars: []brief.Bar{{Used: used, Size: 100e9}}, Gaps: []gap.Gap{throughput}}
+		d := brief.Draft{Limit: goal.LimitAt(80), Units: format.Decimal, Bars: []brief.Bar{{Used: used, Size: 100e9}}, Gaps: []gap.Gap{throughput}}
 		d.Add(brief.Entry{Holds: brief.Finding{Fact: brief.Usage{Disk: brief.TheDisk, Amount: brief.Amount{Bytes: used, Size: 100e9}, Basis: brief.Measured}}})
 		assert.Equal(t, want, d.Brief().Headline)
 	}

@@ -1,14 +1,14 @@
 package brief
 
-import "github.com/partsize/partsize/calc/internal/model/usage"
+import "github.com/partsize/partsize/calc/internal/base/goal"
 
 // This file has the parts of an answer of "size" about retention.bytes.
 
 // LimitsFit is the verdict on size limits, for topics without a throughput.
 type LimitsFit struct {
-	Status string      // OK or Tight; anything else does not fit
-	Limit  usage.Limit // the one that Tight exceeds
-	Topics string      // those that have a limit, unless that is all
+	Status string     // OK or Tight; anything else does not fit
+	Limit  goal.Limit // the one that Tight exceeds
+	Topics string     // those that have a limit, unless that is all
 }
 
 // Phrase returns words such as "the size limits fit:".

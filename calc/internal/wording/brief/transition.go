@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -71,7 +72,7 @@ func (n BrokersAfterUploads) Phrase(w Words) Phrase {
 
 // AboveFor is the time that a disk spends above the maximum usage, before it falls without any action.
 type AboveFor struct {
-	Limit   usage.Limit
+	Limit   goal.Limit
 	Time    units.Millis // 0 if it is not known
 	Highest Amount       // empty unless today's data moves to other disks, and the headline has the settled level
 }

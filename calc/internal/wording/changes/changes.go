@@ -9,6 +9,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -285,10 +286,10 @@ func (d Dir) Phrase(w brief.Words) brief.Phrase {
 type Usage struct {
 	Dir           Dir
 	Before, After brief.Amount
-	Rises         bool        // even if the percentages are equal
-	Above         usage.Limit // that After exceeds, or zero
-	Reassigned    bool        // After needs a reassignment to added brokers or volumes
-	Uncounted     int         // topics of unknown size
+	Rises         bool       // even if the percentages are equal
+	Above         goal.Limit // that After exceeds, or zero
+	Reassigned    bool       // After needs a reassignment to added brokers or volumes
+	Uncounted     int        // topics of unknown size
 }
 
 // Phrase returns words such as "the fullest broker goes from 44 % to 88 % of its disk".

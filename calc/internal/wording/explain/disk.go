@@ -2,6 +2,7 @@ package explain
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -64,7 +65,7 @@ func (o Overrun) Explain(w brief.Words) Explanation {
 type Holds struct {
 	Throughput
 	Within  measured.PerDay // keeps the disks within Limit; 0 if it is unknown
-	Limit   usage.Limit
+	Limit   goal.Limit
 	Several bool // disks
 	Lost    usage.Failure
 	Disk    *PerRate // may be nil

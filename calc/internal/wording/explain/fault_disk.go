@@ -2,6 +2,7 @@ package explain
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -61,7 +62,7 @@ func (f DiskFull) Describe(w brief.Words) Description {
 type DiskTight struct {
 	Disk    SizedDisk
 	Peak    units.Bytes
-	Limit   usage.Limit
+	Limit   goal.Limit
 	Lost    bool // after a failure
 	Reserve units.Bytes
 	Reached usage.Ceiling // the threshold of a service, if the peak reaches it

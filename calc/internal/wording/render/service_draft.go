@@ -10,9 +10,9 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/provider"
@@ -134,7 +134,7 @@ func (c *Service) answerDespite(own *brief.Entry, g gap.Gap, v provider.Verdict)
 }
 
 // addHeadline adds the verdict of the deciding rule, with the figure that this rule is about.
-func (c *Service) addHeadline(own *brief.Entry, limit usage.Limit, disk brief.Finding) {
+func (c *Service) addHeadline(own *brief.Entry, limit goal.Limit, disk brief.Finding) {
 	decides := c.Decides
 	name := PlanName(c.Request.Service, c.Request.Plan().Name)
 	_, threshold, details := decides.Parts()
@@ -183,7 +183,7 @@ func (c *Service) addHeadline(own *brief.Entry, limit usage.Limit, disk brief.Fi
 
 // isEarlyAlert reports whether a verdict only notes a level of a broker's disk that is within the user's own limit. Every fix for that limit
 // leads to it.
-func (c *Service) isEarlyAlert(v provider.Verdict, limit usage.Limit) bool {
+func (c *Service) isEarlyAlert(v provider.Verdict, limit goal.Limit) bool {
 	return v.Effect == provider.Noted && c.aboutDisk(v) && !c.aboutInstance(v) && !c.TooFull(limit)
 }
 
@@ -329,7 +329,7 @@ func (c *Service) addBars(d *brief.Draft) {
 }
 
 // TooFull reports whether a disk is above a max.disk.usage that applies.
-func (c *Service) TooFull(limit usage.Limit) bool {
+func (c *Service) TooFull(limit goal.Limit) bool {
 	return c.Judged() && limit.Status(c.Usage.Used, c.Usage.Size) != brief.OK
 }
 
@@ -451,7 +451,7 @@ func (c *Service) fix(f provider.Fix) brief.Fix {
 }
 
 // recommended returns the disk usage that the service of a request advises to stay below.
-func recommended(r *provider.Request) usage.Limit { return usage.LimitAt(r.Limits().UsagePercent) }
+func recommended(r *provider.Request) goal.Limit { return goal.LimitAt(r.Limits().UsagePercent) }
 
 // keepsTodaysRetention reports whether a fix only lowers the new retention time of the only topic, and not below that before the change.
 func (c *Service) keepsTodaysRetention(f provider.Fix) bool {

@@ -2,6 +2,7 @@ package problem
 
 import (
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -57,7 +58,7 @@ func (p *Problem) Disk() units.Bytes { return p.disk }
 func (p *Problem) Service() *scenario.Service { return new(p.service) }
 
 // Usage returns the user's limit of a disk. [Problem.MaxUsage] includes the service's threshold.
-func (p *Problem) Usage() usage.Limit { return p.usage }
+func (p *Problem) Usage() goal.Limit { return p.usage }
 
 // Survive returns the failure that the disks must have room for.
 func (p *Problem) Survive() usage.Failure { return p.survive }

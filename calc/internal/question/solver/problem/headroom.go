@@ -3,7 +3,7 @@ package problem
 import (
 	"cmp"
 
-	"github.com/partsize/partsize/calc/internal/model/usage"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -22,7 +22,7 @@ func (p *Problem) ReservedByService() (free, overhead units.Bytes) {
 }
 
 // MaxUsage returns the lower of max.disk.usage and the service's first threshold.
-func (p *Problem) MaxUsage() usage.Limit {
+func (p *Problem) MaxUsage() goal.Limit {
 	return p.usage.AtMost(cmp.Or(p.service.Limits.UsagePercent, 100))
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -65,7 +66,7 @@ type Problem struct {
 	disk           units.Bytes
 	service        scenario.Service
 
-	usage            usage.Limit
+	usage            goal.Limit
 	survive          usage.Failure
 	reservesInternal bool
 	units            format.Units

@@ -1,4 +1,4 @@
-package usage
+package goal
 
 import (
 	"math/rand/v2"
@@ -11,7 +11,7 @@ import (
 )
 
 func TestTheLimitOfADisk(t *testing.T) {
-	limit := Goals{}.Limit()
+	limit := LimitAt(80)
 	assert.Equal(t, []units.Bytes{800, 799, 1000, 1001}, []units.Bytes{limit.Of(1000), limit.Below(1000), limit.Disk(800), limit.DiskAbove(800)})
 	for peak, want := range map[units.Bytes]string{800: OK, 801: Tight, 999: Tight, 1000: Fails} {
 		assert.Equal(t, want, limit.Status(peak, 1000), peak)
