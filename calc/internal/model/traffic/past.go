@@ -22,6 +22,8 @@ type cell struct {
 // level returns the amount of a day on which every cell is as far from its usual share as this one. Levels have no daily cycle.
 func (c cell) level() int64 { return share(c.amount, wholeDay, c.weight) }
 
+func (c cell) rate() int64 { return share(c.amount, day, c.to-c.from) }
+
 // cells are consecutive, the youngest first.
 type cells []cell
 
@@ -37,6 +39,13 @@ func (all cells) levels() (levels []int64) {
 		levels = append(levels, c.level())
 	}
 	return levels
+}
+
+func (all cells) rates() (rates []int64) {
+	for _, c := range all {
+		rates = append(rates, c.rate())
+	}
+	return rates
 }
 
 // between returns the cells that begin between two ages.

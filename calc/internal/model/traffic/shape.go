@@ -29,6 +29,7 @@ type projection struct {
 	extraFor units.Millis
 	margin   int64 // signed
 	lead     int64 // replaces margin during leadSpan
+	isFlat   bool  // it does not follow the cycle
 }
 
 // Shape is how a throughput varies over time. A nil Shape is constant.
@@ -121,7 +122,7 @@ func (s *Shape) Steps(side Side, until units.Millis) iter.Seq2[units.Millis, int
 // slotRatio returns the relative throughput in a slot. Batches come one slot early at the upper end, and late at the lower.
 func (s *Shape) slotRatio(side Side, i int) int64 {
 	switch n := len(s.cycle); {
-	case n == 0:
+	case n == 0 || s.projections[side].isFlat:
 		return 1000
 	case !s.batches || side == Mean || side == Lasting:
 		return s.cycle[i%n]

@@ -2,6 +2,7 @@ package scan_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"testing"
 
@@ -77,11 +78,26 @@ func TestGuardsAnAlarmStaysWhileItsFloodLasts(t *testing.T) {
 	}
 }
 
-// A scan has no memory, so an alarm may become an early notice as time passes, but only if a younger flood then has no alarm either. An old
-// batch can enter the hours that are compared, and noise near the limit of calm can pass it when the hours fall into other cells.
+// batchBytes returns the bytes that a topic has received in the last day at over ten times its usual throughput.
+func (s scannedTopic) batchBytes() (bytes float64) {
+	for age := units.Millis(0); age < min(s.age, day); age += units.Minute {
+		if rate := s.writes(age); rate > 1e5 {
+			bytes += 60 * rate
+		}
+	}
+	return bytes
+}
+
+// A batch just before a flood looks like its beginning, until the two fall into different cells. A scan has no memory, so an alarm may
+// then become an early notice, but only while the flood has added less than twice that batch, and if a younger one has no alarm either.
+// Package traffic has the exception for small floods in noisy traffic, which needs many more draws.
 func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 	t.Parallel()
-	for name, draw := range histories {
+	pasts := maps.Clone(histories)
+	pasts["a short restless log"] = func(r *rand.Rand) scannedTopic {
+		return scannedTopic{30 * day, units.Millis(3+r.IntN(2)) * day, restless(r, 1e4)}
+	}
+	for name, draw := range pasts {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var alarms []bool
@@ -105,7 +121,8 @@ func TestGuardsAnAlarmStaysWhateverCameBeforeItsFlood(t *testing.T) {
 							return true
 						}
 						_, _, younger := after(age, first).lead(t)
-						return r.LogDirs[0].EarlyNotice != nil && !younger.AtRisk
+						isSmall := flood*float64(age/units.Second) < 2*past.batchBytes()
+						return isSmall && r.LogDirs[0].EarlyNotice != nil && !younger.AtRisk
 					}
 					what := fmt.Sprintf("%s, seed %d, %.0f B/s", name, seed, flood)
 					alarms = append(alarms,
