@@ -35,11 +35,6 @@ func (p Pairs) Get(key string) string {
 	return ""
 }
 
-// Amount returns the size, duration or rate that the pairs give to a setting. See [core.ParseAmount].
-func (p Pairs) Amount[T conf.Amount](k conf.Key[T]) (value T, ok bool) {
-	return core.ParseAmount(k, p.Get(k.String()))
-}
-
 // Lists reports whether a key is in an option that lists keys, such as [Inherited].
 func (p Pairs) Lists(option, key string) bool {
 	return slices.Contains(strings.Split(p.Get(option), ","), key)
