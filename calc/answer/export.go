@@ -188,7 +188,7 @@ func (c Change) applied(topic string, changed conf.Edits) *Scenario {
 		}
 	}
 	return c.After.forSelected().edited(func(in *scenario.Input) {
-		in.Settings = slices.Concat(in.Settings.Without(targetsOf(replaced)...), changed)
+		in.Settings = slices.Concat(in.Settings.Except(replaced), changed)
 	})
 }
 

@@ -370,7 +370,8 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 // min.insync.replicas, have the name of the topic config.
 func (p *planExport) inherits(topic string, s conf.Edit) bool {
 	_, isDeclared := cmp.Or(p.resolved.read[topic], &inventory.Topic{}).Setting(s.Key)
-	isTyped := p.resolved.source.in.Input.Settings.Has(s.Key, s.For(topic).Target())
+	typed := p.resolved.source.in.Input.Settings
+	isTyped := typed.Has(s.Key) || typed.Of(topic).Has(s.Key)
 	isDefault := func(b inventory.Setting) bool { return conf.Edit{Key: b.Key, Value: b.Value} == s }
 	return !isDeclared && !isTyped && slices.ContainsFunc(p.resolved.source.Inventory().Broker, isDefault)
 }

@@ -165,7 +165,7 @@ func TestGuardsALongerRetentionIsNotSolvedBelowTodays(t *testing.T) {
 		assert.Empty(t, a.Brief().Shortened, days)
 		assert.Equal(t, isHeld, strings.Contains(findings, "Today's retention stays"), findings)
 		assert.Equal(t, !isHeld, strings.Contains(findings, "requested retention stays for topic audit"), findings)
-		assert.Equal(t, isHeld, a.Plan().Solved.Get("audit:retention.ms") == "90d", days)
+		assert.Equal(t, isHeld, a.Plan().Solved.Of("audit").Get("retention.ms") == "90d", days)
 		assert.Equal(t, isHeld, a.Detail.(*sizing.Result).Topics[2].Config["retention.ms"] == int64(90*units.Day), days)
 	}
 }

@@ -58,6 +58,9 @@ func (e Edit) SetsUnnamed(keys ...ID) bool { return e.Topic == "" && e.Sets(keys
 // Reaches reports whether the edit names a topic, or none.
 func (e Edit) Reaches(topic string) bool { return e.Topic == "" || e.Topic == topic }
 
+// Replaces reports whether another edit has the same topic and the same key.
+func (e Edit) Replaces(other Edit) bool { return e.Key == other.Key && e.Topic == other.Topic }
+
 // Is is [Edit.SetsUnnamed] for keys outside the table of settings, such as those of the goals and of a service's options.
 func (e Edit) Is(keys ...string) bool { return e.Topic == "" && slices.Contains(keys, e.Key) }
 

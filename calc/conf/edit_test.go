@@ -1,6 +1,7 @@
 package conf_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,11 +43,23 @@ func TestAPlainKeyFindsOnlyAnEditWithoutATopic(t *testing.T) {
 	own, shared := conf.Partitions.To(6).For("orders"), conf.Partitions.To(12)
 	all := conf.Edits{own, shared}
 	assert.Equal(t, "12", all.Get("partitions"))
-	assert.Equal(t, "6", all.Get("orders:partitions"))
-	assert.False(t, all.Has("clicks:partitions", "brokers"))
+	assert.Equal(t, "6", all.Of("orders").Get("partitions"))
+	assert.Equal(t, conf.Edits{shared}, all.Of(""))
+	assert.False(t, all.Of("clicks").Has("partitions"))
+	assert.False(t, all.Has("orders:partitions", "brokers"))
+	assert.Equal(t, conf.Edits{shared}, all.Except(conf.Edits{conf.Partitions.To(1).For("orders"), conf.Brokers.To(3)}))
 	assert.Equal(t, conf.Edits{shared}, all.Only("partitions"))
 	assert.Equal(t, conf.Edits{own}, all.Without("partitions"))
 	assert.Equal(t, conf.Edits{own}, all.With("partitions", ""))
 	assert.Equal(t, conf.Edits{own, conf.Partitions.To(3)}, all.With("partitions", "3"))
 	assert.Equal(t, conf.Edits{own, shared}, all, "the list itself stays")
+}
+
+func TestIDsWithOneNameAreEqual(t *testing.T) {
+	assert.True(t, conf.IDOf("retention.ms") == conf.RetentionMs)
+	assert.False(t, conf.IDOf("log.retention.ms") == conf.RetentionMs)
+	assert.Equal(t, conf.IDOf("volumes"), conf.IDOf("volumes"))
+	for _, name := range []string{"retention.ms", "topic.id", "volumes", ""} {
+		assert.Equal(t, name, fmt.Sprint(conf.IDOf(name)))
+	}
 }

@@ -36,7 +36,7 @@ func typedKeys() (keys []anyKey) {
 		"TimestampSource": anyKeyOf[conf.TimestampSource], "ReplicaRole": anyKeyOf[conf.ReplicaRole],
 	}
 	for i, row := range Settings() {
-		if name := goType(row); name != "" && name != "string" {
+		if name := goType(row); name != "string" {
 			keys = append(keys, byType[name](i))
 		}
 	}

@@ -1,10 +1,10 @@
 package core
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,7 +15,7 @@ var update = flag.Bool("update", false, "rewrite "+keysFile)
 
 const keysFile = "../conf/keys.go"
 
-// kindTypes has the Go type of each kind of setting that has a key in package conf.
+// kindTypes has the Go type of each kind of setting whose value is not its text.
 var kindTypes = map[Kind]string{
 	KindSize: "units.Bytes", KindLength: "units.Bytes", KindDuration: "units.Millis", KindShift: "units.Millis", KindCount: "int64",
 	KindFlag: "bool", KindRate: "units.Rate", KindRatio: "units.Ratio", KindVersion: "units.Version", KindPercent: "Percent",
@@ -28,19 +28,8 @@ var wordTypes = map[string]string{
 	"message.timestamp.type": "TimestampType", "timestamps": "TimestampSource", "role": "ReplicaRole",
 }
 
-// textKeys are the settings whose text is their value.
-var textKeys = []string{"skew", "produce.series", "steps", "topic.name"}
-
-// goType returns the type of a setting's value, or "" if the setting has no key.
-func goType(row Setting) string {
-	if name, ok := wordTypes[row.Key]; ok {
-		return name
-	}
-	if slices.Contains(textKeys, row.Key) {
-		return "string"
-	}
-	return kindTypes[row.Kind]
-}
+// goType returns the type of a setting's value. That of any other kind is its text.
+func goType(row Setting) string { return cmp.Or(wordTypes[row.Key], kindTypes[row.Kind], "string") }
 
 // goName returns the name of a key's constant: RetentionMs for retention.ms.
 func goName(key string) (name string) {
@@ -55,11 +44,10 @@ func goName(key string) (name string) {
 
 // TestKeysAreCurrent generates the keys of package conf. It uses none of them, so it runs while they are out of date.
 func TestKeysAreCurrent(t *testing.T) {
-	var keys, names strings.Builder
+	var keys, ids, names strings.Builder
 	for i, row := range Settings() {
-		if goType(row) != "" {
-			fmt.Fprintf(&keys, "const %s Key[%s] = %d\n", goName(row.Key), goType(row), i)
-		}
+		fmt.Fprintf(&keys, "const %s Key[%s] = %d\n", goName(row.Key), goType(row), i)
+		fmt.Fprintf(&ids, "\t%s,\n", goName(row.Key))
 		fmt.Fprintf(&names, "\t%q,\n", row.Key)
 	}
 	want := fmt.Sprintf(`// Code generated from calc/core/setting_table.go by "make update". DO NOT EDIT.
@@ -69,10 +57,13 @@ package conf
 import "github.com/partsize/partsize/calc/units"
 
 %s
+var ids = [...]ID{
+%s}
+
 //text:no
 var names = [...]string{
 %s}
-`, &keys, &names)
+`, &keys, &ids, &names)
 	if *update {
 		require.NoError(t, os.WriteFile(keysFile, []byte(want), 0o644))
 	}

@@ -54,7 +54,7 @@ func (f Fix) Edits() conf.Edits {
 // with combines two fixes. It returns false if both change the same key.
 func (f Fix) with(g Fix) (Fix, bool) {
 	for _, p := range g.Edits() {
-		if f.Edits().Has(p.Target()) {
+		if slices.ContainsFunc(f.Edits(), p.Replaces) {
 			return f, false
 		}
 	}

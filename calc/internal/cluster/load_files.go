@@ -22,7 +22,7 @@ type Filed struct {
 
 	mutex  sync.Mutex
 	result *Merged
-	asked  map[string]bool // what result depends on; see [loader.isTyped]
+	asked  map[conf.Edit]bool // what result depends on; see [loader.isTyped]
 }
 
 // For returns f if it is for an inventory, and otherwise a new one. That is lent if f is, because the same reader supplies it. f may be nil.
@@ -69,8 +69,8 @@ func (f *Filed) merged(in Input, o Options) *Merged {
 }
 
 func (f *Filed) holdsFor(settings conf.Edits) bool {
-	for key, isTyped := range f.asked {
-		if settings.Has(key) != isTyped {
+	for target, isTyped := range f.asked {
+		if slices.ContainsFunc(settings, target.Replaces) != isTyped {
 			return false
 		}
 	}
@@ -79,7 +79,7 @@ func (f *Filed) holdsFor(settings conf.Edits) bool {
 
 // mergeFiles merges the description and the inventory. It must read the settings only through [loader.isTyped].
 func mergeFiles(in Input, o Options) *loader {
-	l := &loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Overrides: in.Settings}, Selected: -1}, asked: map[string]bool{}}
+	l := &loader{Merged: &Merged{Inventory: in.Inventory, Use: inventory.Use{Overrides: in.Settings}, Selected: -1}, asked: map[conf.Edit]bool{}}
 	l.Described, l.SeparatesDisks = o.Described, o.SeparatesDisks
 	l.readDescription(in.Files)
 	for _, f := range l.Inventory.Files {
@@ -95,19 +95,22 @@ func mergeFiles(in Input, o Options) *loader {
 	return l
 }
 
-// isTyped reports whether the settings have one of some keys, and notes that the merged files depend on that.
-func (l *loader) isTyped(keys ...string) (isTyped bool) {
+// isTyped reports whether the settings have one of some keys, for a topic or without one, and notes that the merged files depend
+// on that.
+func (l *loader) isTyped(topic string, keys ...string) (isTyped bool) {
 	if l.typedKeys == nil { // a plan has several settings for each topic
-		l.typedKeys = make(map[string]bool, len(l.Use.Overrides))
+		l.typedKeys = make(map[conf.Edit]bool, len(l.Use.Overrides))
 		for _, p := range l.Use.Overrides {
-			l.typedKeys[p.Target()] = true
+			l.typedKeys[conf.Edit{Topic: p.Topic, Key: p.Key}] = true
 		}
 	}
 	for _, key := range keys {
-		if l.asked != nil {
-			l.asked[key] = l.typedKeys[key]
+		for _, target := range [...]conf.Edit{{Key: key}, {Topic: topic, Key: key}} {
+			if l.asked != nil {
+				l.asked[target] = l.typedKeys[target]
+			}
+			isTyped = isTyped || l.typedKeys[target]
 		}
-		isTyped = isTyped || l.typedKeys[key]
 	}
 	return isTyped
 }

@@ -51,7 +51,7 @@ func (l *loader) createdAfterDir(settings conf.Edits) []string {
 // typedNew returns the unknown names that have their own throughput and partition count. With less, a name is more likely a misspelling.
 func (l *loader) typedNew(settings conf.Edits) []string {
 	topicNames := slices.DeleteFunc(l.withOwnCount(settings), func(name string) bool {
-		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !settings.Has(name+":topic.produce", name+":produce")
+		return l.ForScan || ResemblesInternal(name) || slices.Contains(l.Edits.New, name) || !settings.Of(name).Has("topic.produce", "produce")
 	})
 	return slices.Concat(topicNames, l.createdAfterDir(settings))
 }

@@ -39,7 +39,7 @@ func (l *loader) takeWholeSeries(t *Topic) {
 		t.wholeSeries, t.Settings = entries, append(slices.Clip(t.Settings), conf.ProduceSeries.To(entries))
 		t.shareSeries()
 	}
-	if _, measured := t.origins.of("produce"); series != "" && measured && !l.isTyped("topic.produce", "produce", t.Name+":topic.produce", t.Name+":produce") {
+	if _, measured := t.origins.of("produce"); series != "" && measured && !l.isTyped(t.Name, "topic.produce", "produce") {
 		t.Produce, t.unset.produce = units.Rate{}, true // a series replaces the average in the files
 	}
 }

@@ -49,7 +49,7 @@ func (l *loader) addInventory() {
 		t := d.topic(known, r.Topic)
 		if t.HasThroughput() && (t.origins.fileOf("produce") == "" || t.origins.fileOf("topic.produce") != "") {
 			l.warn(r.Place, "topic %s: the measured throughput is not used, because another file specifies one", r.Topic)
-			isSettled := l.isTyped("topic.produce", "produce", r.Topic+":topic.produce", r.Topic+":produce")
+			isSettled := l.isTyped(r.Topic, "topic.produce", "produce")
 			if !isSettled && r.BytesPerSecond > d.dailyBytes(t)/int64(units.Day/units.Second) {
 				l.omit("one throughput, on which the plan and the measurement disagree", gap.Set(r.Topic, "topic.produce=RATE"), 0)
 			}
@@ -214,7 +214,7 @@ func (l *loader) addSizes() {
 	anonymous := len(d.Brokers)+len(inv.Pools)+len(inv.Loads) == 0 &&
 		!slices.ContainsFunc(sizes, func(s inventory.Size) bool { return s.Broker != nil }) &&
 		!slices.ContainsFunc(d.Topics, func(t Topic) bool { return t.Assignment != nil })
-	if anonymous && len(sizes) > 0 && !l.isTyped("brokers") {
+	if anonymous && len(sizes) > 0 && !l.isTyped("", "brokers") {
 		d.brokersAssumed = true
 		d.assume("brokers", strconv.Itoa(numberBrokers(sizes)),
 			"The sizes do not name a broker. Each file is treated as one broker, or as several if it lists a partition more than once.")

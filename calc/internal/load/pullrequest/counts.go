@@ -14,7 +14,7 @@ import (
 // have no count keeps the one that it has.
 func (c *topicChange) counts(topic, key, defaultKey string, old, now *inventory.Count) (was, is *inventory.Count) {
 	supplied := func(s *side) *inventory.Count {
-		return countOf(s.scenario.Input.Settings.Get(topic + ":" + key))
+		return countOf(s.scenario.Input.Settings.Of(topic).Get(key))
 	}
 	inv, oldDefault := c.before.scenario.Input.Inventory, c.before.brokerValue(defaultKey)
 	changesDefault := oldDefault != c.after.brokerValue(defaultKey)

@@ -64,7 +64,7 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 	today := r.baseline.mergeAll(false).Description.Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
-		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.HasFor(name, "partitions") // beside listed topics, it may be a misspelling
+		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.Of(name).Has("partitions") // beside listed topics, it may be a misspelling
 		if !exists && isMeant && core.CheckTopicName(name) == nil && !cluster.ResemblesInternal(name) && !slices.Contains(r.in.added, name) {
 			r.in.added = append(slices.Clip(r.in.added), name)
 		}
@@ -74,7 +74,7 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 // reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
 func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
 	for _, p := range settings {
-		if p.Topic != "" && p.Sets(conf.RetentionBytes) && settings.HasFor(p.Topic, "partitions") {
+		if p.Topic != "" && p.Sets(conf.RetentionBytes) && settings.Of(p.Topic).Has("partitions") {
 			topics = append(topics, p.Topic)
 		}
 	}

@@ -82,7 +82,7 @@ func (in *Input) unresolvedPeak(d *cluster.Description) []*cluster.Problem {
 	}
 	for _, t := range d.Topics {
 		isRow := slices.ContainsFunc(in.Document.Topics, func(r planfile.Row) bool { return r.Label() == t.Name })
-		if !isRow && cluster.IsUserTopic(&t) && !in.arguments.HasFor(t.Name, key) {
+		if !isRow && cluster.IsUserTopic(&t) && !in.arguments.Of(t.Name).Has(key) {
 			text := fmt.Sprintf("%s=%s cannot be applied to topic %s; set its peak as a rate, such as %[3]s:%[1]s=5MB/s", key, factor, core.Printable(t.Name))
 			return []*cluster.Problem{{Text: text}}
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
@@ -105,8 +106,9 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 // openKeys returns the keys of a notice that the user has not set.
 func (s *Scenario) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
-		row, _, _ := core.SettingOf(names.WithoutTopic(key))
-		return s.Input.Settings.Has(key, row.Key, names.WithTopic(n.Subject, key)) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		open, typed := conf.ReadEdit(key, ""), s.Input.Settings
+		row, _, _ := core.SettingOf(open.Key)
+		return typed.Of(open.Topic).Has(open.Key) || typed.Has(row.Key) || typed.Of(n.Subject).Has(key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
 	})
 }
 
@@ -114,7 +116,7 @@ func (s *Scenario) openKeys(n inventory.Notice) []string {
 func (s *Scenario) isSetForEachRow(file, key string) bool {
 	return s.Given(key) != nil && !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !s.Input.Settings.HasFor(t.Name, key)
+		return t.File == file && value == "" && !s.Input.Settings.Of(t.Name).Has(key)
 	})
 }
 

@@ -42,7 +42,7 @@ func (r *reader) createNamedTopics(settings conf.Edits) {
 		return slices.Contains(r.in.Topics, name) || cluster.ResemblesInternal(name)
 	})
 	existing := without(topicNames, func(name string) bool { // the merge creates the others after the log directory is added
-		return settings.Has(cluster.AddDirKey) && settings.HasFor(name, "partitions")
+		return settings.Has(cluster.AddDirKey) && settings.Of(name).Has("partitions")
 	})
 	if len(existing) == 0 {
 		return
@@ -118,7 +118,7 @@ func givenTo(settings conf.Edits, isMeant func(conf.Edit) bool, topics ...string
 			continue
 		}
 		for _, topic := range topics {
-			if topic == "" || !settings.HasFor(topic, p.Key) {
+			if topic == "" || !settings.Of(topic).Has(p.Key) {
 				named = append(named, p.For(topic))
 			}
 		}

@@ -118,7 +118,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		corrected = s.base.SettingsSince(s)
 	}
 	isUnchanged := func(today TopicToday, p conf.Edit) bool {
-		return HasValue(today.Brokers, p) && !corrected.HasFor(p.Topic, p.Key)
+		return HasValue(today.Brokers, p) && !corrected.Of(p.Topic).Has(p.Key)
 	}
 	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today().Topic(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
@@ -163,7 +163,7 @@ func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 // restateCount gives a running topic the count of the files, unless a setting replaces it. A description keeps the replicas
 // that exist, even if a plan has fewer.
 func (in *Input) restateCount(t *link.FurtherTopic, key string, count *inventory.Count) {
-	if count != nil && !in.Settings.Has(key) && !in.Settings.HasFor(t.Name, key) {
+	if count != nil && !in.Settings.Has(key) && !in.Settings.Of(t.Name).Has(key) {
 		t.Settings = t.Settings.With(key, strconv.FormatInt(count.N, 10))
 	}
 }

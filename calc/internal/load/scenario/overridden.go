@@ -162,7 +162,7 @@ func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
 			continue
 		}
 		o, isOverridden := s.overrideOf(p)
-		if isOverridden && !changes.Has(o.By) && !changes.HasFor(p.Topic, o.By) { // otherwise that key makes the change
+		if isOverridden && !changes.Has(o.By) && !changes.Of(p.Topic).Has(o.By) { // otherwise that key makes the change
 			all = append(all, o)
 		}
 	}

@@ -42,7 +42,7 @@ func (c *ServiceCheck) AsSettings(fixes []provider.Fix) (all []provider.Fix) {
 // naming adds the name of the only topic to the keys that the user has entered with that name.
 func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 	named := func(e conf.Edit) conf.Edit {
-		if own := e.For(topic); e.Topic == "" && c.settings.HasFor(topic, e.Key) {
+		if own := e.For(topic); e.Topic == "" && c.settings.Of(topic).Has(e.Key) {
 			return own
 		}
 		return e
@@ -59,7 +59,7 @@ func (c *ServiceCheck) naming(topic string, f provider.Fix) provider.Fix {
 func (c *ServiceCheck) sparingNamedTopics(f provider.Fix) (_ provider.Fix, ok bool) {
 	restated := 0
 	for i, t := range c.Request.Topics[:c.inheriting] {
-		if t.Name == "" || c.settings.HasFor(t.Name, f.Main.Key) {
+		if t.Name == "" || c.settings.Of(t.Name).Has(f.Main.Key) {
 			continue
 		}
 		if restated++; restated > mostRestated {

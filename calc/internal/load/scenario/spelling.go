@@ -54,7 +54,7 @@ func (s *Scenario) Ambiguities() (all []Ambiguity) {
 	var cells Ambiguity
 	for _, n := range s.Input.Inventory.Warnings {
 		key, value, _ := strings.Cut(n.Key, "=")
-		if n.Kind != kafkaconf.TwoMeanings || s.Input.Settings.Has(key) || s.Input.Settings.HasFor(n.Subject, key) {
+		if n.Kind != kafkaconf.TwoMeanings || s.Input.Settings.Has(key) || s.Input.Settings.Of(n.Subject).Has(key) {
 			continue
 		}
 		cells.Other = append(cells.Other, conf.Edit{Topic: n.Subject, Key: key, Value: value})
@@ -73,7 +73,7 @@ func (s *Scenario) WithOtherMeaning(a Ambiguity) *Scenario {
 	if a.read.Key == "" {
 		return s.supposing(func(side *Scenario) conf.Edits {
 			return without(a.Other, func(p conf.Edit) bool {
-				return side.Input.Settings.Has(p.Key) || side.Input.Settings.HasFor(p.Topic, p.Key)
+				return side.Input.Settings.Has(p.Key) || side.Input.Settings.Of(p.Topic).Has(p.Key)
 			})
 		})
 	}

@@ -93,7 +93,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		keys := map[kafkaconf.Origin][]string{}
 		for _, v := range read[t.Name].Settings {
-			typed := t.Name != "" && s.Input.Settings.HasFor(t.Name, v.Key) || s.Input.Settings.Has(v.Key) && cmp.Or(s.Input.Selected, t.Name) == t.Name
+			typed := t.Name != "" && s.Input.Settings.Of(t.Name).Has(v.Key) || s.Input.Settings.Has(v.Key) && cmp.Or(s.Input.Selected, t.Name) == t.Name
 			if !typed && (t.Name == main || t.Settings.Get(v.Key) != "") { // an export of the main topic needs them all
 				keys[v.Origin] = append(keys[v.Origin], v.Key)
 			}

@@ -17,7 +17,7 @@ import (
 // both are typed for the same topics, because that is a mistake.
 func replacedRate(p conf.Edit, typed conf.Edits) string {
 	other := map[string]string{"produce": "topic.produce", "topic.produce": "produce"}[p.Key]
-	if isEarlier(p) || typed.HasFor(p.Topic, other) {
+	if isEarlier(p) || typed.Of(p.Topic).Has(other) {
 		return ""
 	}
 	return other

@@ -48,7 +48,7 @@ func peakRates(settings conf.Edits) conf.Edits {
 // withPeakFactors returns new settings with the daily peak for each throughput among them, if the old peak was a multiple of the old one.
 func (r *reader) withPeakFactors(settings conf.Edits) conf.Edits {
 	for _, peak := range r.in.words.factors {
-		if !slices.Contains(r.in.Settings, peak.rate) || settings.HasFor(peak.rate.Topic, peak.rate.Key) {
+		if !slices.Contains(r.in.Settings, peak.rate) || settings.Of(peak.rate.Topic).Has(peak.rate.Key) {
 			continue
 		}
 		if rate := peakRates(slices.Concat(conf.Edits{peak.typed}, settings))[0]; rate != peak.typed {
@@ -118,7 +118,7 @@ func (r *reader) withAverages(settings conf.Edits) conf.Edits {
 		return settings
 	}
 	for _, topic := range r.in.words.averages {
-		if (topic == "" || all.Has(peak) || all.HasFor(topic, peak)) && !all.HasFor(topic, included.Key) {
+		if (topic == "" || all.Has(peak) || all.Of(topic).Has(peak)) && !all.Of(topic).Has(included.Key) {
 			settings = append(settings, conf.Edit{Topic: topic, Key: included.Key, Value: included.Value})
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/intmath"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/remedy"
 	"github.com/partsize/partsize/calc/internal/question/why"
@@ -63,7 +64,7 @@ func (c *Cluster) changedShare() brief.Part {
 
 // namesInChange reports whether the change has more for a topic than the factor for all.
 func (c *Cluster) namesInChange(t cluster.TopicChange) bool {
-	hasOwnFactor := c.Disks.Scenario.Input.Factors().Get(t.Name+":throughput") != ""
+	hasOwnFactor := c.Disks.Scenario.Input.Factors().Of(t.Name).Get(names.Throughput) != ""
 	return t.Was == nil || t.Log != t.Old || hasOwnFactor || !cluster.IsRescaled(t.Topic)
 }
 

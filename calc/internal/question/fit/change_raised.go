@@ -99,7 +99,7 @@ func (c changeSearch) sharedRetention() raisedGroup {
 	shared := raise{key: typed[i].Key, round: roundTime}
 	var kept raisedGroup
 	for _, t := range c.Topics() {
-		value := c.disks.Scenario.Input.Settings.Get(typed[i].For(t.Name).Target())
+		value := c.disks.Scenario.Input.Settings.Of(t.Name).Get(typed[i].Key)
 		switch {
 		case !t.Log.Delete || value != "" && !c.disks.Scenario.Input.HasRows:
 			continue
@@ -148,7 +148,7 @@ func (c changeSearch) raisedThroughputs() (l raisedGroup) {
 		}
 		if p.Sets(conf.TopicPeak) {
 			r.today = r.wanted
-			if old, ok := core.ParseAmount(conf.TopicPeak, c.before.Scenario.Input.Settings.Get(p.Target())); ok && old.Records() == rate.Records() {
+			if old, ok := core.ParseAmount(conf.TopicPeak, c.before.Scenario.Input.Settings.Of(p.Topic).Get(p.Key)); ok && old.Records() == rate.Records() {
 				r.today = int64(perDay(old))
 			}
 		}

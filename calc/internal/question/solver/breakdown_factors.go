@@ -7,7 +7,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -70,7 +69,7 @@ func (s *sheet) rateUnits(topic string) format.Units {
 	// The topic's own setting comes first. A value without a prefix, such as 500/s, does not tell decimal units from binary ones.
 	for _, name := range []string{topic, ""} {
 		for _, key := range []string{"topic.produce", "produce"} {
-			text := s.problem.Input().Typed.Get(names.WithTopic(name, key))
+			text := s.problem.Input().Typed.Of(name).Get(key)
 			if size, _, _ := strings.Cut(text, "/"); strings.ContainsAny(strings.ToUpper(size), "KMGTP") {
 				return fit.UnitsOfText(text)
 			}
