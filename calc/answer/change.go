@@ -133,7 +133,7 @@ func (c change) markProblemsOfBaseline(a *Answer, err error) (*Answer, error) {
 // Every question, fix and export counts on the higher one.
 func restReading(r cluster.RestReading) variation {
 	return func(s *Scenario) *Scenario {
-		return s.varied(s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }))
+		return s.derived(s.in.WithRules(func(rules *cluster.Rules) { rules.Rest = r }))
 	}
 }
 

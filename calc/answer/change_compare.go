@@ -131,7 +131,7 @@ func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, before *Answe
 func (s *Scenario) forBaseline() *Scenario {
 	today := *s.in.FromTodaysUsage()
 	today.Input.IsBaseline = true
-	return s.varied(&today)
+	return s.derived(&today)
 }
 
 // addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.
@@ -143,7 +143,6 @@ func (r *clusterResult) addUnemptied(d *brief.Draft) {
 
 // compared is [scenario.Compared].
 func compared(ctx context.Context, baseline, changed *Scenario, oneTopic bool) (_, _ *Scenario) {
-	before, after := *baseline, *changed
-	before.in, after.in = scenario.Compared(baseline.in, changed.in, oneTopic, (&job{ctx, baseline}).step)
-	return &before, &after
+	before, after := scenario.Compared(baseline.in, changed.in, oneTopic, (&job{ctx, baseline}).step)
+	return baseline.derived(before), changed.derived(after)
 }

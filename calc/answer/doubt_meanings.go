@@ -51,7 +51,7 @@ func (a *Answer) weighOtherMeanings(d *brief.Draft, sc gapScope) {
 // canWeighCompression reports whether the headline can have the result for a throughput before compression. Beside data that the throughput
 // does not explain, a lower one would only leave more of it unexplained.
 func (sc gapScope) canWeighCompression(j *job) bool {
-	return sc.again != nil && j.scenario.link == nil && sc.omitted.Description.WithRest() == nil
+	return sc.again != nil && !j.scenario.in.Input.HasOneMeaning && sc.omitted.Description.WithRest() == nil
 }
 
 // weighCompression adds the other meaning of a throughput in bytes beside a compression ratio. Such a throughput counts after
@@ -102,7 +102,7 @@ func addDividedDisk(d *brief.Draft, j *job, sc gapScope) {
 		return
 	}
 	product, isDivided := j.scenario.in.DividedDisk(sc.omitted.Description)
-	if !isDivided || j.scenario.link != nil {
+	if !isDivided || j.scenario.in.Input.HasOneMeaning {
 		return
 	}
 	each := conf.Edits{conf.Disk.ToText(product.Text())}

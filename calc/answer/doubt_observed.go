@@ -44,11 +44,11 @@ func (s *Scenario) withLogs(name string, vary func(*scan.Logs) *scan.Logs) *Scen
 	other := func(c *estimate.Cluster, inv *inventory.Inventory, settings conf.Edits) usage.Continuer {
 		return vary(mean(c, inv, settings).(*scan.Logs))
 	}
-	return s.varied(s.in.Variant(name, func(in *scenario.Input) { in.Forecast = other }))
+	return s.derived(s.in.Variant(name, func(in *scenario.Input) { in.Forecast = other }))
 }
 
 func (s *Scenario) edited(edit func(*scenario.Input)) *Scenario {
-	return s.varied(s.in.Edited(edit))
+	return s.derived(s.in.Edited(edit))
 }
 
 // observed returns the running cluster that the files show, or nil.

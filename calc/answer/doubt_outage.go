@@ -17,10 +17,10 @@ import (
 
 const toleratedOutage = "remote.outage.tolerated"
 
-// outageStep returns the step for a user who has set remote.outage.tolerated to leave room on the disks. Only the retention of
-// __remote_log_metadata depends on that key, and stored links rely on that. A remote-down step is what counts for the disks.
+// outageStep returns the step for a user who has set remote.outage.tolerated to leave room on the disks. The simulation reads that key only
+// for the retention of __remote_log_metadata. A remote-down step is what counts for the disks.
 func (j *job) outageStep() (step conf.Edit, start, length units.Millis) {
-	if j.scenario.link != nil || j.scenario.in.Given(toleratedOutage) == nil || j.scenario.in.Given("steps") != nil { // a further value of steps would replace the user's
+	if j.scenario.in.Input.OutageSparesDisks || j.scenario.in.Given(toleratedOutage) == nil || j.scenario.in.Given("steps") != nil { // a further value of steps would replace the user's
 		return step, 0, 0
 	}
 	all := j.scenario.in.Described(scenario.Plan{})
@@ -61,7 +61,7 @@ func (j *job) weighOutageOfSolution(q Question, a *Answer) {
 
 // noteToleratedOutage names the setting as unused, until [addToleratedOutage] simulates it.
 func noteToleratedOutage(d *brief.Draft, j *job, q Question) {
-	if j, _ = j.afterChange(q); j.scenario.link == nil && j.scenario.in.Given(toleratedOutage) != nil && j.scenario.in.MetadataRisk(j.alive) == nil {
+	if j, _ = j.afterChange(q); !j.scenario.in.Input.OutageSparesDisks && j.scenario.in.Given(toleratedOutage) != nil && j.scenario.in.MetadataRisk(j.alive) == nil {
 		d.Unused = append(d.Unused, toleratedOutage)
 	}
 }

@@ -43,7 +43,7 @@ func (r reading) of(s *Scenario) *Scenario {
 	if r.apply == nil {
 		return s
 	}
-	return s.varied(r.apply(s.in))
+	return s.derived(r.apply(s.in))
 }
 
 // together returns the reading in which several others all hold. Its gap is that of the first, because settling any one is enough

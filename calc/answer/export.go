@@ -95,7 +95,7 @@ func (t *TopicChange) canDelete(hasThreshold bool) bool {
 // has not been made yet. isNew reports that today's cluster lacks the topic.
 func (c Change) fromPlannedToday(ctx context.Context) (_ Change, isNew bool) {
 	today, planned := c.After.in.PlannedChange()
-	if today == nil || c.FromDefaults || c.After.link != nil {
+	if today == nil || c.FromDefaults {
 		return c, false
 	}
 	changed, err := c.After.edited(scenario.WithoutMetadataSettings).Topic(ctx)
@@ -156,7 +156,7 @@ func (c Change) ofOtherTopics(topic string) (others conf.Edits) {
 		row, _, known := core.SettingOf(p.Key)
 		isOfNewTopic := slices.Contains(c.After.in.Input.AddedTopics(), p.Topic)
 		isChange := p.Topic != "" && known && (!row.Own || isOfNewTopic || c.changesCount(p.Topic, row.Key, p.Value))
-		if isChange && p.Topic != topic && p.Topic != core.MetadataTopicName && c.After.link == nil {
+		if isChange && p.Topic != topic && p.Topic != core.MetadataTopicName && !c.After.in.Input.SelectsItself {
 			others = append(others, p)
 		}
 	}
@@ -176,7 +176,7 @@ func (c Change) changesCount(topic, key, value string) bool {
 func (c Change) applied(topic string, changed conf.Edits) *Scenario {
 	if c.Running != nil {
 		return c.Running.with(changed...)
-	} else if c.After.link != nil || topic == "" || len(c.After.Inventory().Topics) < 2 {
+	} else if c.After.in.Input.SelectsItself || topic == "" || len(c.After.Inventory().Topics) < 2 {
 		return c.After.forSelected()
 	}
 	replaced := slices.DeleteFunc(c.ofOtherTopics(topic), func(p conf.Edit) bool { // a new topic never runs without its configs
@@ -195,7 +195,7 @@ func (c Change) applied(topic string, changed conf.Edits) *Scenario {
 // unnamedInternal returns an error if settings would alter one of Kafka's own topics only because the files have no other.
 func (c Change) unnamedInternal(t *TopicChange) error {
 	in := c.After.in
-	isNamed := c.After.link != nil || in.Input.Selected != "" || len(in.Input.Files) == 0 || in.Input.Settings.Get("topic.name") != ""
+	isNamed := in.Input.Selected != "" || len(in.Input.Files) == 0 || in.Input.Settings.Get("topic.name") != ""
 	if isNamed || !cluster.IsCreatedByKafka(t.Name) || !slices.ContainsFunc(in.Input.Settings, cluster.AltersTopic) {
 		return nil
 	}

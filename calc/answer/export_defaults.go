@@ -65,7 +65,7 @@ func (c Change) cutByDefaults(defaults conf.Edits) (topics []string, err error) 
 			if mayLose {
 				topics = append(topics, t.Name)
 			}
-			if loses && t.Name != today.Input.Selected && !slices.Contains(typed, row.Key) && c.After.link == nil {
+			if loses && t.Name != today.Input.Selected && !slices.Contains(typed, row.Key) && !c.After.in.Input.SelectsItself {
 				unasked = append(unasked, t.Name)
 			}
 		}

@@ -131,7 +131,7 @@ func (r *clusterResult) startsEmpty() bool {
 
 // disksAfter simulates the disks, from the data of today if that is a valid cluster. A plan with both sides does so by itself.
 func (s *Scenario) disksAfter(ctx context.Context, today *scenario.Scenario, seeds int) (*Answer, error) {
-	if today != nil && !s.in.Input.StatesToday && s.link == nil {
+	if today != nil && !s.in.Input.StatesToday && !s.in.Input.MayBeExample {
 		before := s.derived(today)
 		c := change{ctx: ctx, before: before.forSelected().asToday(), after: s.asToday()}
 		if a, err := c.verdict(seeds); err == nil {

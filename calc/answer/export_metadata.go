@@ -31,7 +31,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	if now.Get("retention.ms") == "" && format != export.Properties && format != export.JSON {
 		changes = changes.With("retention.ms", property) // an empty one adds nothing
 	}
-	if c.Before == nil && c.After.link != nil && format == export.KafkaConfigs { // a link has the pasted values among its settings
+	if c.Before == nil && c.After.in.Input.SelectsItself && format == export.KafkaConfigs { // the pasted values are no change
 		if today := c.After.in.Today().Topic(core.MetadataTopicName); today.Complete {
 			changes = slices.DeleteFunc(changes, func(p conf.Edit) bool { return scenario.HasValue(today.Overrides, p) })
 		}
@@ -83,7 +83,7 @@ func (c Change) changesMoreThanMetadata() bool {
 	if c.Before != nil {
 		before = c.Before.in.Input
 	}
-	if c.After.link != nil || c.Before != nil && len(before.Files) != len(after.Files) {
+	if c.After.in.Input.SelectsItself || c.Before != nil && len(before.Files) != len(after.Files) {
 		return true
 	}
 	scenario.WithoutMetadataSettings(&after)

@@ -54,7 +54,7 @@ func ExportMoves(ctx context.Context, s *Scenario, a *Answer) (Moves, error) {
 // Moves returns the reassignment that a comparison of both sides simulates, and no suggested move. Its steps include the commands of
 // [Change.Export]. Without a baseline, it is [ExportMoves]. The error is an [*Invalid].
 func (c Change) Moves(ctx context.Context) (Moves, error) {
-	if c.Before == nil || c.After.link != nil {
+	if c.Before == nil || c.After.in.Input.MayBeExample {
 		return ExportMoves(ctx, c.After, nil)
 	}
 	r, err := c.resolve(ctx, true)

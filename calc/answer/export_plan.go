@@ -97,7 +97,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if err == nil {
 		err = collidingNames(topics)
 	}
-	if name := s.in.Input.Selected; err == nil && name != "" && s.link == nil {
+	if name := s.in.Input.Selected; err == nil && name != "" && !s.in.Input.SelectsItself {
 		topics = slices.DeleteFunc(topics, func(t scenario.StatedTopic) bool { return t.Name != name })
 		if len(topics) == 0 {
 			err = scenario.InputError("--topic", "--topic %s: the files do not contain this topic", name)

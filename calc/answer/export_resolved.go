@@ -64,7 +64,7 @@ func resolvePlan(ctx context.Context, s *Scenario, a *Answer, scan []inventory.S
 
 // resolve adds the answer of the scenario's own question, if it has one.
 func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err error) {
-	s = s.varied(s.in.WithoutInferredTopic())
+	s = s.derived(s.in.WithoutInferredTopic())
 	if r.today != nil {
 		s.in = s.in.SparingTopics(r.today)
 	}
@@ -107,7 +107,7 @@ func (r *resolvedPlan) baseline() *scenario.Scenario {
 // solveBrokers returns the answer of [Size] for a scenario with a disk size and no broker count, or nil if it has none.
 func (s *Scenario) solveBrokers(ctx context.Context) *Answer {
 	c, err := s.in.Cluster()
-	if err != nil || s.link != nil || !c.Description.BrokersAssumed() || len(s.in.Input.Inventory.Sizes) > 0 || cluster.BrokersOf(c.Description).Disk() == 0 {
+	if err != nil || !c.Description.BrokersAssumed() || len(s.in.Input.Inventory.Sizes) > 0 || cluster.BrokersOf(c.Description).Disk() == 0 {
 		return nil
 	}
 	a, err := Ask(ctx, s, Size{For: sizing.Brokers, AnswerOnly: true})

@@ -38,9 +38,9 @@ func (c Change) isWhole(ctx context.Context) bool {
 	return invalid != nil && invalid.NeedsTopic || c.After.in.Input.AddedTopics() != nil
 }
 
-// today returns the cluster before the change, or nil if only files or a link stand for it. A plan may have both sides.
+// today returns the cluster before the change, or nil if only files or an example stand for it. A plan may have both sides.
 func (c Change) today() *scenario.Scenario {
-	if c.After.link != nil {
+	if c.After.in.Input.MayBeExample {
 		return nil
 	} else if before, _ := c.After.in.PlannedChange(); before != nil || c.Before == nil {
 		return before

@@ -42,7 +42,7 @@ func addThreshold(d *brief.Draft, j *job) {
 
 // withExportStep names the export of a comparison among its next steps, unless the change fails without helping, or Kafka has nothing to do.
 func (a *Answer) withExportStep(b *brief.Brief, j *job, today, changed *scenario.Scenario) *brief.Brief {
-	if j.scenario.link != nil || b.Status == brief.Fails && !b.Helps() {
+	if j.scenario.in.Input.HasOwnViews || b.Status == brief.Fails && !b.Helps() {
 		return b
 	}
 	needsCommand := func(p conf.Edit) bool {

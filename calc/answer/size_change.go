@@ -21,7 +21,7 @@ func (q Size) needsToday(s *Scenario) bool {
 	replaces := q.For == solver.Retention || q.For == solver.Throughput || q.For == solver.SizeLimit || s.in.WithOpenDisk(string(q.For)).Given(string(q.For)) != nil
 	_, declaresDisks := s.in.Input.Inventory.SmallestVolume()
 	replaces = replaces || q.For == solver.Brokers && s.in.Input.Inventory.BrokerCount() > 0 || q.For == solver.Disk && declaresDisks
-	return replaces && s.in.Goals.Growth > 0 && !s.in.Input.IsCompared() && !s.in.Input.StatesToday && s.link == nil
+	return replaces && s.in.Goals.Growth > 0 && !s.in.Input.IsCompared() && !s.in.Input.StatesToday
 }
 
 // solveChange answers a [Size] with a Baseline, as it does for a plan with both sides.
@@ -57,7 +57,7 @@ func (c change) shortest(q Size, a *Answer, solved conf.Edits) conf.Edits {
 // solve searches from today's data, and then compares the solution with today.
 func (c change) solve(q Size) (*Answer, error) {
 	if q.For == solver.Retention || q.For == solver.SizeLimit {
-		c.after = c.after.varied(c.after.in.Limiting(q.Topic))
+		c.after = c.after.derived(c.after.in.Limiting(q.Topic))
 	}
 	before, after := compared(c.ctx, c.before, c.after, false)
 	if today, err := before.in.Cluster(); err != nil {

@@ -19,6 +19,7 @@ type Conventions struct {
 	HasForm bool
 	// SelectionNeedsNoName reports that an answer about one topic writes its fixes without the topic's name.
 	SelectionNeedsNoName bool
+	AsEntered
 
 	// hasFurtherValues reports that the settings and the files are not the whole input. It may also have steps, for example.
 	hasFurtherValues bool
@@ -40,6 +41,23 @@ type Conventions struct {
 	ignoresToday bool
 }
 
+// AsEntered are the conventions of the fields of one topic's form. They end with [Scenario.With], because a change is typed like arguments.
+type AsEntered struct {
+	// SelectsItself reports that the input has selected its main topic, and names that topic in all its settings. Nobody has then asked
+	// to leave the other topics out, and the settings are that topic's whole config, with the values that were pasted from the cluster.
+	SelectsItself bool
+	// MayBeExample reports that the values may be those of an example or of a plan. They then show no running cluster, so an export
+	// neither undoes a change to them, nor moves replicas.
+	MayBeExample bool
+	// HasOneMeaning reports that each field says how its value is meant. For example, no doubt asks whether disk is the size of each
+	// log directory, or whether the throughput is before compression.
+	HasOneMeaning bool
+	// HasOwnViews reports that the disks, the export and the problems of the input each have a view, which no other answer repeats.
+	HasOwnViews bool
+	// OutageSparesDisks reports that remote.outage.tolerated decides only the retention of __remote_log_metadata. Stored links rely on that.
+	OutageSparesDisks bool
+}
+
 // ofBlock returns the conventions with those of a block in a Markdown file.
 func (c Conventions) ofBlock() Conventions {
 	c.keepsMeaning, c.ignoresToday = true, true
@@ -49,6 +67,7 @@ func (c Conventions) ofBlock() Conventions {
 // ofLink returns the conventions with those of a link.
 func (c Conventions) ofLink() Conventions {
 	c.HasMainTopic = true
+	c.AsEntered = AsEntered{SelectsItself: true, MayBeExample: true, HasOneMeaning: true, HasOwnViews: true, OutageSparesDisks: true}
 	return c.ofPage()
 }
 

@@ -174,3 +174,15 @@ func (s *Scenario) LinkTopic(name string) StatedTopic {
 	_, shared := link.SplitSettings(rows.settings)
 	return StatedTopic{FurtherTopic: rows.topic(name), Shared: shared.Edits(), Today: s.Today().Topic(name)}
 }
+
+// MainTopic is the selected topic of an input that [AsEntered.SelectsItself].
+type MainTopic struct {
+	StatedTopic
+	Entered   link.Pairs // its settings and those of the cluster, in the user's order
+	Inherited []string   // the keys among them whose values are defaults of the brokers
+}
+
+// MainTopic returns that topic, which the scenario must have.
+func (s *Scenario) MainTopic() MainTopic {
+	return MainTopic{s.LinkTopic(s.Input.Selected), s.Input.stated.settings, s.Input.stated.inherited}
+}

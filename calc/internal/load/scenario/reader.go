@@ -63,6 +63,7 @@ func (r *reader) load() *Scenario {
 // throughput or a measured size replaces one of the other scope. Inferred throughputs stay as they are.
 func (s *Scenario) With(files []cluster.File, typed conf.Edits) *Scenario {
 	r := &reader{in: s.Input, baseline: s}
+	r.in.AsEntered = AsEntered{}
 	settings := r.readChange(files, typed)
 	r.in.Settings = r.withPeakRates(append(without(s.Input.Settings, s.Input.replacedBy(settings)), settings...), s.Input.Inventory.Service)
 	r.in.changes = settings

@@ -17,6 +17,7 @@ import (
 type statedTopics struct {
 	settings   link.Pairs          // of the main topic and the cluster, or of the cluster alone
 	topics     []link.FurtherTopic // the main one first
+	inherited  []string            // the keys of the main topic whose values were pasted as defaults of the brokers
 	changed    *statedTopics       // the rows of a plan after [Scenario.With], or nil
 	firstNamed map[string]int      // the index in topics
 }
