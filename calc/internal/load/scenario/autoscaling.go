@@ -31,14 +31,11 @@ type Autoscaling struct {
 
 // AutoscalingOn returns the autoscaling of a service. With "", that is the scenario's.
 func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
-	there := &Scenario{Input: s.Input}
-	if service != "" {
-		there.Input.ServiceID = service
-	}
-	if there.Input.service() == nil {
+	there := s.termsOn(service)
+	if there.Service == nil {
 		return a
 	}
-	r := there.Offer().requestFor(core.Input{})
+	r := there.requestFor(core.Input{})
 	svc := Service{Offer: r.Service, Options: r.Given()}
 	if a.Rule = svc.AutoscalingRule(); a.Rule == nil {
 		return a

@@ -1,10 +1,8 @@
 package scenario
 
 import (
-	"cmp"
 	"slices"
 
-	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/provider"
@@ -67,12 +65,6 @@ func (svc *Service) rule(matches func(*provider.Rule) bool) *provider.Rule {
 
 // ManagesStorage reports whether the customer of a service has no storage that could fill up. With "", the service is the scenario's.
 func (s *Scenario) ManagesStorage(service string) bool {
-	there := &Scenario{Input: s.Input}
-	there.Input.ServiceID = cmp.Or(service, s.Input.ServiceID)
-	offer := there.Input.service()
-	if offer == nil {
-		return false
-	}
-	request := there.Offer().requestFor(core.Input{})
-	return offer.AlwaysTiered || request.Limits().Scope == provider.NoStorage
+	there := s.termsOn(service)
+	return there.Service != nil && (there.Service.AlwaysTiered || there.limits().Scope == provider.NoStorage)
 }

@@ -25,7 +25,7 @@ func (d draft) findTotal(name string) (total conf.Edit, _ *cluster.Merged) {
 		isLoad := notation.IsLoad(p) || keyset.OwnRates.Has(p.Key)
 		return !isLoad || p.Topic != "" && p.Topic != name
 	})
-	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || d.scenario().Offer().usedScope() == provider.ReservedStorage {
+	if len(loads) != 1 || in.Series != nil || totalIn(loads[0]) == 0 || d.terms().usedScope() == provider.ReservedStorage {
 		return total, d.scenario().mergeAll(false)
 	}
 	isOfEach := in.loadIsOfEach || in.words.equalTopics > 0 || in.selectsOwnSettings()

@@ -49,7 +49,7 @@ func (in *Input) editsOf(settings conf.Edits) (edits cluster.Edits, rest conf.Ed
 func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (problems []*cluster.Problem) {
 	options := s.Input.Document.Cluster
 	f := &form{options: options, racks: d.Racks(), dirs: len(d.Brokers[0].Dirs), dirSize: d.Brokers[0].Dirs[0].Size}
-	isOfInstance := f.dirSize == 0 && !s.Offer().HasBrokerDisks()                                                        // the merge has left that disk out, because no broker has it
+	isOfInstance := f.dirSize == 0 && !s.Input.terms(s.Goals).HasBrokerDisks()                                           // the merge has left that disk out, because no broker has it
 	if valueOf(s.Input.Settings, "disk") == diskPerBroker(*s.Input.Document) && !s.Input.KeepsDisks() && !isOfInstance { // otherwise a fix or the baseline has the sizes
 		f.sizeDisks(d, options.Get("disk"))
 		cluster.SizeTypedDirs(d)

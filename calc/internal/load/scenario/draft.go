@@ -57,12 +57,14 @@ func draftOf(in Input) draft {
 	return d
 }
 
-// scenario returns the draft as it is, for a step that needs a merge or the service's offer.
+// scenario returns the draft as it is, for a step that needs a merge.
 func (d draft) scenario() *Scenario {
 	s := &Scenario{Input: d.in, Goals: d.goals, InvalidGoals: d.problems, Units: d.units, today: d.topics}
 	s.sizes, s.bareListing = onceByView(s.explainSizes), sync.OnceValue(s.Input.readBareListing)
 	return s
 }
+
+func (d draft) terms() terms { return d.in.terms(d.goals) }
 
 // reject refuses a setting, also for every later edit of the input.
 func (d *draft) reject(problem *units.FieldError) {

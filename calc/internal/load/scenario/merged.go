@@ -13,6 +13,7 @@ import (
 )
 
 // This file passes a scenario to [cluster.Merge]. It merges all settings once for each view, and gives each reader a copy.
+// A merge reads the input, its [measurements] and [terms], and the merges of earlier scenarios. [Today] and [Offer] come after it.
 
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {

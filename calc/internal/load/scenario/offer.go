@@ -20,11 +20,7 @@ import (
 // Offer is the service on which a cluster runs, and what the cluster can order there. The zero Offer is self-managed Kafka, which accepts
 // any order.
 type Offer struct {
-	Service *provider.Service // nil unless the user or the files name one
-
-	options      conf.Edits          // of the service, as the user has set them
-	filedOptions []inventory.Setting // those of the files, which lose to the user's
-	existing     provider.Existing
+	terms
 
 	// These are the values of the settings, or "". brokers may also be from the files.
 	brokers, volumes, logDirs string
@@ -41,20 +37,46 @@ type Offer struct {
 	totalToday    string // the option storage before any change, or ""
 }
 
+// terms are the part of an [Offer] that needs no merge, so a merge may read them.
+type terms struct {
+	Service *provider.Service // nil unless the user or the files name one
+
+	options      conf.Edits          // of the service, as the user has set them
+	filedOptions []inventory.Setting // those of the files, which lose to the user's
+	existing     provider.Existing
+}
+
+// terms returns those of the input's service.
+func (in *Input) terms(goals Goals) terms {
+	t := terms{Service: in.service()}
+	if t.Service == nil {
+		return t
+	}
+	if in.Inventory.Service == t.Service.ID {
+		t.filedOptions = in.Inventory.ServiceOptions
+	}
+	t.options, t.existing = in.serviceOptions(), in.existingOn(t.Service, goals)
+	return t
+}
+
+// termsOn returns those of a service that a question selects. With "", that is the scenario's.
+func (s *Scenario) termsOn(service string) terms {
+	in := s.Input
+	in.ServiceID = cmp.Or(service, in.ServiceID)
+	return in.terms(s.Goals)
+}
+
 // Offer returns that of the scenario, which may be nil.
 func (s *Scenario) Offer() Offer {
 	if s == nil {
 		return Offer{}
 	}
 	in, today := &s.Input, s.unchanged()
-	o := Offer{Service: in.service(), volumes: valueOf(in.Settings, "volumes"), logDirs: valueOf(in.Settings, "log.dirs")}
+	o := Offer{terms: in.terms(s.Goals), volumes: valueOf(in.Settings, "volumes"), logDirs: valueOf(in.Settings, "log.dirs")}
 	if o.Service == nil {
 		return o
 	}
-	if in.Inventory.Service == o.Service.ID {
-		o.filedOptions = in.Inventory.ServiceOptions
-	}
-	o.options, o.existing, o.brokers, o.ownBrokers = in.serviceOptions(), s.existingOn(o.Service), in.brokerCount(), s.ownBrokers
+	o.brokers, o.ownBrokers = in.brokerCount(), s.ownBrokers
 	o.storage, o.isShared, o.units = in.storage, in.SharedDisk() != "", s.Units
 	o.today, o.disksToday, o.totalToday = s.Today(), today.managedDisks, today.Input.storage.typed.Value
 	o.isNew = o.today.IsNew()
@@ -73,7 +95,7 @@ func (in *Input) service() *provider.Service {
 }
 
 // requestFor returns a request with the options of the service, and one topic.
-func (o Offer) requestFor(in core.Input) provider.Request {
+func (o terms) requestFor(in core.Input) provider.Request {
 	r := provider.Request{Service: o.Service, Existing: o.existing}
 	for _, p := range o.filedOptions {
 		_ = r.Set(p.Key, p.Value) // the reader has validated it
@@ -86,7 +108,7 @@ func (o Offer) requestFor(in core.Input) provider.Request {
 }
 
 // limits returns the limits of the service, or none.
-func (o Offer) limits() provider.Limits {
+func (o terms) limits() provider.Limits {
 	if o.Service == nil {
 		return provider.Limits{}
 	}
@@ -95,7 +117,7 @@ func (o Offer) limits() provider.Limits {
 }
 
 // saleOf is [provider.Request.SaleOf] for the offer.
-func (o Offer) saleOf(key string) (_ provider.Sale, changes bool) {
+func (o terms) saleOf(key string) (_ provider.Sale, changes bool) {
 	if o.Service == nil {
 		return provider.Sale{}, true
 	}
@@ -104,7 +126,7 @@ func (o Offer) saleOf(key string) (_ provider.Sale, changes bool) {
 }
 
 // usedScope returns the scope of the service's storage if that is a whole instance, and otherwise [provider.BrokerStorage].
-func (o Offer) usedScope() provider.StorageScope {
+func (o terms) usedScope() provider.StorageScope {
 	if o.Service == nil {
 		return provider.BrokerStorage
 	}
@@ -117,7 +139,7 @@ func (o Offer) usedScope() provider.StorageScope {
 
 // HasBrokerDisks reports whether the customer of the service, if it has one, chooses the disks of each broker.
 // Any other service also places the replicas itself.
-func (o Offer) HasBrokerDisks() bool {
+func (o terms) HasBrokerDisks() bool {
 	offer := o.Service
 	if offer == nil {
 		return true

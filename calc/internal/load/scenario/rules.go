@@ -86,7 +86,7 @@ func (s *Scenario) addRules(o *cluster.Options) {
 		o.AsEntered = o.AsEntered || s.Input.KafkaDefaults
 	}
 	o.Shown = func(topic string) (core.Input, bool) {
-		today := s.Today().Topic(topic)
+		today := s.topicToday(topic)
 		return today.Input(), today.Complete
 	}
 }

@@ -106,10 +106,13 @@ func (svc *Service) LongestRetention() units.Millis {
 func (svc *Service) SharesRetention() bool { return svc.shared.Value != "" }
 
 // existingOn returns the brokers of today's cluster, if a rule of a service depends on them. The service may be nil.
-func (s *Scenario) existingOn(offer *provider.Service) provider.Existing {
-	if offer == nil || !offer.DependsOnLayout() || s.Today().IsNew() {
+func (in *Input) existingOn(offer *provider.Service, goals Goals) provider.Existing {
+	if offer == nil || !offer.DependsOnLayout() || in.measurements(goals).IsNew() {
 		return provider.Existing{}
 	}
-	today := s.unchanged()
-	return provider.Existing{Brokers: countOf(today.Input.brokerCount()), Zones: today.Input.rackCount()}
+	today := in
+	if in.IsCompared() {
+		today = &in.comparison.scenario.Input
+	}
+	return provider.Existing{Brokers: countOf(today.brokerCount()), Zones: today.rackCount()}
 }

@@ -20,16 +20,20 @@ import (
 // Today is what the input says about the running cluster: how full its disks are, how fast they grow, and what its topics have. All
 // changes and fixes of a cluster have the same account of its used space.
 type Today struct {
-	used     *diskUsage
-	growth   usage.DailyGrowth // see [Goals.Growth]
-	isSteady bool              // see [Goals.SteadyToday]
-	files    *inventory.Inventory
-	settings conf.Edits
-	topic    func(name string) TopicToday
+	measurements
+	topic  func(name string) TopicToday
+	addDir string                              // the value of [cluster.AddDirKey] before any change
+	merged func(oneTopic bool) *cluster.Merged // the cluster before any change
+}
 
+// measurements are the part of [Today] that needs no merge, so a merge may read them.
+type measurements struct {
+	used       *diskUsage
+	growth     usage.DailyGrowth // see [Goals.Growth]
+	isSteady   bool              // see [Goals.SteadyToday]
+	files      *inventory.Inventory
+	settings   conf.Edits
 	isCompared bool
-	addDir     string                              // the value of [cluster.AddDirKey] before any change
-	merged     func(oneTopic bool) *cluster.Merged // the cluster before any change
 }
 
 // Today returns that of the scenario, which may be nil.
@@ -38,9 +42,12 @@ func (s *Scenario) Today() Today {
 		return Today{used: new(diskUsage)}
 	}
 	before := s.unchanged()
-	return Today{
-		used: &s.Input.used, growth: s.Goals.Growth, isSteady: s.Goals.SteadyToday, files: s.Input.Inventory, settings: s.Input.Settings,
-		topic: s.topicToday, isCompared: s.Input.IsCompared(), addDir: before.Input.AddDir, merged: before.mergeAll,
+	return Today{measurements: s.Input.measurements(s.Goals), topic: s.topicToday, addDir: before.Input.AddDir, merged: before.mergeAll}
+}
+
+func (in *Input) measurements(goals Goals) measurements {
+	return measurements{
+		used: &in.used, growth: goals.Growth, isSteady: goals.SteadyToday, files: in.Inventory, settings: in.Settings, isCompared: in.IsCompared(),
 	}
 }
 
@@ -56,15 +63,15 @@ func (t Today) Brokers() int {
 }
 
 // IsRunning reports whether the input has a measurement of a running cluster: a size, a used space or a growth.
-func (t Today) IsRunning() bool {
+func (t measurements) IsRunning() bool {
 	return t.HasMeasuredSizes() || t.DiskUsed() != "" || t.growth > 0
 }
 
 // IsNew reports whether the input is a plan for a cluster that starts with empty disks.
-func (t Today) IsNew() bool { return !t.isCompared && !t.IsRunning() }
+func (t measurements) IsNew() bool { return !t.isCompared && !t.IsRunning() }
 
 // HasMeasuredSizes reports whether a listing, a table or a setting has a measured size.
-func (t Today) HasMeasuredSizes() bool {
+func (t measurements) HasMeasuredSizes() bool {
 	inTable := func(topic inventory.Topic) bool {
 		return slices.ContainsFunc(topic.Settings, func(v inventory.Setting) bool { return keyset.Measurement.Has(v.Key) })
 	}
@@ -72,7 +79,7 @@ func (t Today) HasMeasuredSizes() bool {
 }
 
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
-func (t Today) DiskUsed() string { return t.used.Typed.Value }
+func (t measurements) DiskUsed() string { return t.used.Typed.Value }
 
 // UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
 // It is 0 without that setting, and for a share of disks that differ in size.
