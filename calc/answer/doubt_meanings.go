@@ -161,8 +161,8 @@ func addAverageRate(d *brief.Draft, j *job, all *cluster.Description) {
 
 // addSharedRate adds the other meaning of a throughput beside topics=N. It counts for each topic, but many people know only the sum.
 func addSharedRate(d *brief.Draft, j *job) {
-	if typed, total, found := j.scenario.in.RateOfEachTopic(); found {
-		step := brief.Step{Type: quote.Shell(brief.AsTyped(total)), For: fmt.Sprintf("in place of %s, if that is the sum", typed.Target())}
+	if typed := j.scenario.in.Command; typed.RateOfEach.Key != "" {
+		step := brief.Step{Type: quote.Shell(brief.AsTyped(typed.AsTotal)), For: fmt.Sprintf("in place of %s, if that is the sum", typed.RateOfEach.Key)}
 		d.Add(brief.Entry{Rank: brief.Doubt, Next: []brief.Step{step}})
 	}
 }

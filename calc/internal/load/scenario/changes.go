@@ -5,17 +5,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/calendar"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
-	quoting "github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
@@ -107,43 +104,6 @@ func (c *Change) Factors() (settings conf.Edits) {
 		}
 	}
 	return settings
-}
-
-// AsComparison returns the command that compares the files of a scan with its what-ifs. files replaces those of the scenario, unless it is nil.
-func (s *Scenario) AsComparison(files []cluster.File) string {
-	var today, changes conf.Edits
-	for _, p := range s.typed {
-		key := p.Key
-		if r, _ := notation.Read(key, p.Value); r.Key != "" {
-			key = r.Key
-		}
-		switch {
-		case key == "move": // only a scan has it
-		case IsGoal(key) || keyset.DescribesToday.Has(key):
-			today = append(today, p)
-		default:
-			changes = append(changes, p)
-		}
-	}
-	if files == nil {
-		files = s.Input.Files
-	}
-	return commandLine("compare", files, today, changes)
-}
-
-// commandLine returns a command of the CLI. The changes follow --with.
-func commandLine(command string, files []cluster.File, settings, changes conf.Edits) string {
-	words := []string{"partsize", command} //text:no
-	for _, f := range files {
-		words = append(words, quoting.Shell(f.Name))
-	}
-	for i, p := range slices.Concat(settings, changes) {
-		if i == len(settings) {
-			words = append(words, "--with")
-		}
-		words = append(words, quoting.Shell(p.String()))
-	}
-	return strings.Join(words, " ")
 }
 
 // usualLoadTime is how long a new topic takes to load its size, unless it has a [cluster.ForKey].

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
@@ -24,7 +25,7 @@ func (in Input) Scenario() *Scenario {
 	d = d.withStorageKey() // last, because the steps above read the key that was typed
 
 	s := d.scenario()
-	s.typed = in.Settings
+	s.Command = Command{settings: in.Settings, read: d.entered}
 	s.merged = onceByView(func(oneTopic bool) func() *cluster.Merged { return cluster.MergeForSeveral(s.inputOfAll(oneTopic)) })
 	return s
 }
@@ -33,6 +34,7 @@ func (in Input) Scenario() *Scenario {
 // no question sees an unfinished one.
 type draft struct {
 	in       Input
+	entered  conf.Edits // the settings of the input, with their repetitions
 	goals    Goals
 	problems []*units.FieldError // see [Scenario.InvalidGoals]
 	units    format.Choice
@@ -45,10 +47,10 @@ func draftOf(in Input) draft {
 	in.forgetNamedTopics()
 	in.readFiles()
 	in.warnOfPurchased(in.Settings, in.Inventory.Service)
-	in.dropReplacedSettings()
+	entered := in.dropReplacedSettings()
 	in.forgetHorizonDate()
 
-	d := draft{in: in, problems: slices.Concat(in.unreadable, in.scheduleProblems()), topics: TodayIn(in.Inventory)}
+	d := draft{in: in, entered: entered, problems: slices.Concat(in.unreadable, in.scheduleProblems()), topics: TodayIn(in.Inventory)}
 	for _, p := range in.Settings {
 		if err := d.goals.set(p); err != nil {
 			d.problems = append(d.problems, err)

@@ -132,8 +132,8 @@ func (in *Input) readFiles() {
 	}
 }
 
-// dropReplacedSettings keeps the last value of each key, under Kafka's name for it.
-func (in *Input) dropReplacedSettings() {
+// dropReplacedSettings keeps the last value of each key, under Kafka's name for it. It returns all values under those names.
+func (in *Input) dropReplacedSettings() conf.Edits {
 	all, last := slices.Clone(in.Settings), make(map[target]int, len(in.Settings))
 	for i := range all {
 		all[i] = withKafkaKey(all[i])
@@ -154,4 +154,5 @@ func (in *Input) dropReplacedSettings() {
 			in.Settings = append(in.Settings, p)
 		}
 	}
+	return all
 }

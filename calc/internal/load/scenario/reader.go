@@ -12,6 +12,7 @@ type reader struct {
 	in Input
 	// baseline is the scenario that a change is read for. It is nil for a request.
 	baseline *Scenario
+	keys     map[conf.Edit]string // see [Command]
 }
 
 // Load reads the files and the settings of a request.
@@ -51,11 +52,12 @@ func (r *reader) load() *Scenario {
 		r.rejectSecondRemoval(settings)
 	}
 	r.in.Settings = settings
-	r.in.dropReplacedSettings()
+	read := r.in.dropReplacedSettings()
 	r.checkDiskCount()
 	r.warnOfReplacedCells()
 	s := r.in.Scenario()
-	s.typed = typed
+	s.Command = Command{settings: typed, keys: r.keys, read: read}
+	s.Command.RateOfEach, s.Command.AsTotal = r.rateOfEachTopic(typed)
 	return s
 }
 

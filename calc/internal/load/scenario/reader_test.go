@@ -126,3 +126,34 @@ func TestASettingForAnEmptyTopicChangesNoTopic(t *testing.T) {
 		}
 	}
 }
+
+func TestACommandKnowsWhichSettingsWereEntered(t *testing.T) {
+	for _, c := range []struct {
+		typed, replaced string
+		isTyped         bool
+	}{
+		{typed: "throughput=1MB/s"},
+		{typed: "retention=3d", isTyped: true},
+		{typed: "retention=7d throughput=1MB/s retention.ms=1d", replaced: "7d", isTyped: true},
+	} {
+		replaced, isTyped := Load(inputWith("", c.typed)).Command.Entered("retention.ms")
+		assert.Equal(t, c.replaced, replaced, c.typed)
+		assert.Equal(t, c.isTyped, isTyped, c.typed)
+	}
+}
+
+func TestACommandKnowsARateThatMayBeATotal(t *testing.T) {
+	for typed, want := range map[string][2]conf.Edit{
+		"throughput=10MB/s":                {},
+		"topics=4 total.throughput=10MB/s": {},
+		"topics=4 throughput=10MB/s":       {{Key: "throughput", Value: "10MB/s"}, {Key: "total.throughput", Value: "10MB/s"}},
+	} {
+		c := Load(inputWith("", typed)).Command
+		assert.Equal(t, want, [2]conf.Edit{c.RateOfEach, c.AsTotal}, typed)
+	}
+}
+
+func TestACommandAsAComparisonKeepsTheUsersNames(t *testing.T) {
+	c := Load(inputWith("", "retention=3d usage.limit=70%")).Command
+	assert.Equal(t, "partsize compare a.json 'usage.limit=70%' --with retention=3d", c.AsComparison([]cluster.File{{Name: "a.json"}}))
+}

@@ -101,43 +101,6 @@ func (in *Input) LimitReading() string {
 	return ""
 }
 
-// RateOfEachTopic returns a throughput that was typed beside topics=N, and so counts for each of them. total is the setting that
-// they would share instead.
-func (s *Scenario) RateOfEachTopic() (typed, total conf.Edit, found bool) {
-	if s.Input.words.equalTopics == 0 {
-		return typed, total, false
-	}
-	for _, p := range s.typed {
-		if r, err := notation.Read(p.Key, p.Value); err == nil && r.Key == "topic.produce" && p.Topic == "" {
-			typed, total = p, conf.Edit{Key: "total." + p.Key, Value: p.Value}
-			shared, err := notation.Read(total.Key, total.Value)
-			found = !r.Total && err == nil && shared.Total
-		}
-	}
-	return typed, total, found
-}
-
-// Entered reports whether the user has typed a setting. If it was typed twice, as when a fix is appended to a command, replaced is
-// the first value.
-func (s *Scenario) Entered(key string) (replaced string, isTyped bool) {
-	var values []string
-	for _, p := range s.typed {
-		p.Key = KafkaKey(p.Key)
-		if notation.NeedsReading(p.Key) {
-			if read, err := notation.Read(p.Key, p.Value); err == nil {
-				p.Key, p.Value = read.Key, read.Value
-			}
-		}
-		if p.Key == key {
-			values = append(values, p.Value)
-		}
-	}
-	if len(values) > 1 {
-		return values[0], true
-	}
-	return "", values != nil
-}
-
 // ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
 // the brokers' default.
 func (in *Input) ReplacedRetentions() (topics []string) {
