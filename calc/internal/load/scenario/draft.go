@@ -2,11 +2,9 @@ package scenario
 
 import (
 	"slices"
-	"sync"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
-	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -26,7 +24,7 @@ func (in Input) Scenario() *Scenario {
 
 	s := d.scenario()
 	s.Command = Command{settings: in.Settings, read: d.entered}
-	s.merged = onceByView(func(oneTopic bool) func() *cluster.Merged { return cluster.MergeForSeveral(s.inputOfAll(oneTopic)) })
+	s.results = resultsOf(s)
 	return s
 }
 
@@ -61,9 +59,7 @@ func draftOf(in Input) draft {
 
 // scenario returns the draft as it is, for a step that needs a merge.
 func (d draft) scenario() *Scenario {
-	s := &Scenario{Input: d.in, Goals: d.goals, InvalidGoals: d.problems, Units: d.units, today: d.topics}
-	s.sizes, s.bareListing = onceByView(s.explainSizes), sync.OnceValue(s.Input.readBareListing)
-	return s
+	return &Scenario{Input: d.in, Goals: d.goals, InvalidGoals: d.problems, Units: d.units, today: d.topics}
 }
 
 func (d draft) terms() terms { return d.in.terms(d.goals) }

@@ -46,7 +46,10 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 	if s.base != nil && !setsSize(s.Input.changes) {
 		return s.base.measuredSizes(oneTopic)
 	}
-	return s.sizes.of(oneTopic)
+	if !s.remembers() {
+		return s.explainSizes(oneTopic)
+	}
+	return s.results.sizes.of(oneTopic)
 }
 
 func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
@@ -99,6 +102,14 @@ func (t *Topic) FromToday(variant core.Scenario) core.Scenario {
 		return variant
 	}
 	return resumed
+}
+
+// bareListing returns the result of [Input.readBareListing].
+func (s *Scenario) bareListing() *estimate.Cluster {
+	if !s.remembers() {
+		return s.Input.readBareListing()
+	}
+	return s.results.bareListing()
 }
 
 // readBareListing returns the one partition of an ls -l that does not name its directory, or nil. Beside files with topics, nothing

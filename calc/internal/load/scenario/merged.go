@@ -17,10 +17,10 @@ import (
 
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
-	if s.merged[0] == nil || s.Input.filed.IsLent() { // it is a [draft], or a caller of [Scenario.EditInPlace] or another program may still change it
+	if !s.remembers() {
 		return s.Input.withWarnings(cluster.Merge(s.inputOfAll(oneTopic)))
 	}
-	return s.Input.withWarnings(s.merged.of(oneTopic)())
+	return s.Input.withWarnings(s.results.merged.of(oneTopic)())
 }
 
 // inputOfAll returns the arguments of that merge.
@@ -42,11 +42,6 @@ func (s *Scenario) mergeOrTake(settings conf.Edits, o cluster.Options) *cluster.
 		return s.mergeAll(false)
 	}
 	return s.merge(settings, o)
-}
-
-// EditInPlace prepares a scenario for a caller that changes its settings or its inventory. It then keeps no merge, which would be outdated.
-func (s *Scenario) EditInPlace() {
-	s.Input.filed, s.merged, s.identity = nil, byView[func() *cluster.Merged]{}, ""
 }
 
 // Filed returns the merged files, which the scenario shares with its variants.

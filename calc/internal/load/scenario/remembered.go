@@ -3,14 +3,17 @@ package scenario
 import (
 	"fmt"
 	"reflect"
+	"sync"
 	"sync/atomic"
 
 	"github.com/partsize/partsize/calc/internal/base/memo"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 )
 
-// This file remembers the work on today's side of a plan, which stays the same while the user edits the change.
+// This file has what a scenario remembers: its own results, and the work on today's side of a plan, which stays the same while the user
+// edits the change.
 
 // Identity is shared by scenarios with the same input. The zero Identity matches none, and a new scenario has that, so an edit can only
 // lose remembered work.
@@ -78,7 +81,7 @@ func (s *Scenario) recognized() *Scenario {
 func (s *Scenario) values() *Scenario {
 	own := *s
 	own.Input.Read, own.Input.Forecast, own.Input.split, own.Input.cache, own.Input.filed = nil, nil, nil, nil, nil
-	own.merges, own.today, own.bareListing = merges{}, nil, nil
+	own.results, own.today = nil, nil
 	return &own
 }
 
@@ -90,15 +93,31 @@ func (s *Scenario) hasValuesOf(known *Scenario) bool {
 	return hasSameFiles && reflect.DeepEqual(s, &other)
 }
 
-// merges are what a scenario merges on demand.
-type merges struct {
-	sizes  byView[map[string]*measured.Size] // see [Scenario.measuredSizes]
-	merged byView[func() *cluster.Merged]    // see [Scenario.mergeAll]
-}
-
-// identified gives a newly loaded scenario an identity, and the merges of an earlier one that had it.
+// identified gives a newly loaded scenario an identity, and the results of an earlier one that had it.
 func (s *Scenario) identified(identity Identity) *Scenario {
 	s.identity = identity
-	s.merges = *Remember(identity.With("merges"), func() (*merges, bool) { return new(s.merges), true })
+	s.results = Remember(identity.With("results"), func() (*results, bool) { return s.results, true })
 	return s
 }
+
+// results are all that a scenario calculates from its input on demand, and then remembers.
+type results struct {
+	merged      byView[func() *cluster.Merged]    // see [Scenario.mergeAll]
+	sizes       byView[map[string]*measured.Size] // see [Scenario.measuredSizes]
+	bareListing func() *estimate.Cluster          // see [Scenario.bareListing]
+}
+
+func resultsOf(s *Scenario) *results {
+	return &results{
+		merged:      onceByView(func(oneTopic bool) func() *cluster.Merged { return cluster.MergeForSeveral(s.inputOfAll(oneTopic)) }),
+		sizes:       onceByView(s.explainSizes),
+		bareListing: sync.OnceValue(s.Input.readBareListing),
+	}
+}
+
+// remembers reports whether the scenario may use its [results]. It uses none while its input can still change: in a [draft], after
+// [Scenario.EditInPlace], and once another program has its inventory.
+func (s *Scenario) remembers() bool { return s.results != nil && !s.Input.filed.IsLent() }
+
+// EditInPlace prepares a scenario for a caller that changes its settings or its inventory. It then remembers nothing, which would be outdated.
+func (s *Scenario) EditInPlace() { s.Input.filed, s.results, s.identity = nil, nil, "" }
