@@ -105,7 +105,7 @@ func (j *job) missedRetentions(plan scenario.Plan) (missed []missedRetention) {
 		}
 		in := cluster.InputOf(o.Description, t)
 		s, err := core.NewScenario(in)
-		if err != nil || !in.HasThroughput() || in.IsSet("steps") || !j.hasOwnSizeLimit(t) {
+		if err != nil || !in.HasThroughput() || in.IsSet(conf.Steps) || !j.hasOwnSizeLimit(t) {
 			continue
 		}
 		log := s.Log()

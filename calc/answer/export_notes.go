@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -42,7 +43,7 @@ func (s statedLimits) warning() string {
 
 // tieringWarning names what the brokers need if a topic starts tiering, unless the input shows that they have it. A service sets that itself.
 func (s *Scenario) tieringWarning(t *TopicChange) string {
-	const ofTopic, ofBrokers = "remote.storage.enable", "remote.log.storage.system.enable"
+	const ofTopic, ofBrokers = conf.RemoteStorageEnable, conf.RemoteLogStorageSystemEnable
 	if !isOn(t.After, ofTopic) || isOn(t.Before, ofTopic) || isOn(t.After, ofBrokers) || isOn(t.today.Input(), ofBrokers) || s.in.Offer().Service != nil {
 		return ""
 	}
@@ -52,7 +53,7 @@ func (s *Scenario) tieringWarning(t *TopicChange) string {
 	return "Kafka rejects remote.storage.enable=true unless the brokers have remote.log.storage.system.enable=true and a remote storage plugin. Adding those needs a restart."
 }
 
-func isOn(in core.Input, key string) bool {
-	value, _ := in.KafkaValue(key)
+func isOn(in core.Input, key conf.ID) bool {
+	value, _ := in.KafkaValue(key.String())
 	return value == "true"
 }

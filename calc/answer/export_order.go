@@ -162,7 +162,7 @@ func (t *TopicChange) changesCounts() bool {
 // leavesToService reports whether a change turns off tiered storage, or changes the retention time, at a service that has its own rule for
 // that, and then adds that rule. Neither Kafka's command nor its undo works there.
 func (e *Exported) leavesToService(s *Scenario, t *TopicChange) bool {
-	const tiering = "remote.storage.enable"
+	const tiering = conf.RemoteStorageEnable
 	offer := s.in.Offer().Service
 	isRetention := func(changed export.Setting) bool { return changed.Key == "retention.ms" }
 	if s.in.Offer().OneRetention() != nil && slices.ContainsFunc(t.Diff(t.Before).Settings, isRetention) {

@@ -291,7 +291,7 @@ func (p *planExport) addMetadata() {
 		p.alterExisting(t)
 	default:
 		p.unread = append(p.unread, t.Name)
-		if retention, _ := t.After.KafkaValue("retention.ms"); t.After.IsSet("retention.ms") {
+		if retention, _ := t.After.KafkaValue("retention.ms"); t.After.IsSet(conf.RetentionMs) {
 			p.warn(fmt.Sprintf("On a new cluster, set %s=%s before the brokers first start.", effect.MetadataRetention, retention))
 		}
 	}
@@ -360,7 +360,7 @@ func (p *planExport) addNew(t scenario.StatedTopic, own, counts conf.Edits) {
 		}
 		return
 	}
-	if t.Origin("retention.ms") == scenario.Assumed && !change.After.IsSet("retention.ms") && change.After.Text(conf.CleanupPolicy) != "compact" {
+	if t.Origin("retention.ms") == scenario.Assumed && !change.After.IsSet(conf.RetentionMs) && change.After.Text(conf.CleanupPolicy) != "compact" {
 		p.defaultRetention = append(p.defaultRetention, t.Name)
 	}
 	p.create(change)
@@ -441,7 +441,7 @@ func (p *planExport) create(t *TopicChange) {
 		}
 	}
 	count := func(key string) string {
-		if value, valid := t.After.KafkaValue(key); valid && t.After.IsSet(key) {
+		if value, valid := t.After.KafkaValue(key); valid && t.After.IsSetByName(key) {
 			return value
 		}
 		return ""

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
@@ -90,7 +91,7 @@ func TestTopicOfASnapshot(t *testing.T) {
 	assert.Contains(t, skewed.Get("skew"), "weights 54 10 268")
 	assert.Equal(t, "even", topicOf("skewed", core.Pair{Key: "partitions", Value: "12"}).Get("skew"))
 	assert.Equal(t, "even", topicOf("steady-keyed").Get("skew"))
-	assert.True(t, topicOf("future-clock").IsSet("timestamp.shift"))
+	assert.True(t, topicOf("future-clock").IsSet(conf.TimestampShift))
 
 	keys, err := units.ParseBytes(topicOf("compacted").Get("record.keys"))
 	require.NoError(t, err)

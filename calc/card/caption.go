@@ -30,7 +30,7 @@ import (
 )
 
 // leadingKeys are listed first, because every answer depends on them.
-var leadingKeys = []string{"topic.produce", "produce", "topic.size", "partition.size", "partitions", "replication.factor", "brokers", "disk", "retention.ms", "retention.bytes"}
+var leadingKeys = []conf.ID{conf.TopicProduce, conf.Produce, conf.TopicSize, conf.PartitionSize, conf.Partitions, conf.ReplicationFactor, conf.Brokers, conf.Disk, conf.RetentionMs, conf.RetentionBytes}
 
 // phrase describes a setting: the main ones in words, and the others as they are typed.
 func phrase(key, value string) string {
@@ -77,7 +77,7 @@ func phrase(key, value string) string {
 }
 
 func phrases(pairs []core.Pair) (all []string) {
-	rank := func(p core.Pair) uint { return uint(slices.Index(leadingKeys, p.Key)) }
+	rank := func(p core.Pair) uint { return uint(slices.Index(leadingKeys, conf.IDOf(p.Key))) }
 	pairs = slices.Clone(pairs)
 	stable.Sort(pairs, func(a, b core.Pair) int { return cmp.Compare(rank(a), rank(b)) })
 	for _, p := range pairs {
@@ -98,7 +98,7 @@ func (b *builder) omitAssumed(keys ...string) {
 
 // omitUndecisive removes the assumptions that decide nothing in a card about one partition.
 func (b *builder) omitUndecisive(a *core.Answer) {
-	if !keyset.DescribesCluster.Any(a.Scenario.Input().IsSet) && b.options.Get("storage") == "" {
+	if !keyset.DescribesCluster.Any(a.Scenario.Input().IsSetByName) && b.options.Get("storage") == "" {
 		b.omitAssumed("partitions", "replication.factor", "copies", "edition")
 	}
 }
@@ -115,7 +115,7 @@ func (b *builder) describeTopics() {
 		topics = append(topics, link.Input(slices.Concat(shared, t.Settings)))
 	}
 	total := textfmt.Count(len(topics), "topic", "topics")
-	if !slices.ContainsFunc(topics, func(in core.Input) bool { return !in.IsSet("partitions") }) {
+	if !slices.ContainsFunc(topics, func(in core.Input) bool { return !in.IsSet(conf.Partitions) }) {
 		total = fit.Topics(unitsOf(b.settings), nil, topics...)
 	} else if rate, known := totalRate(topics); known {
 		total = fmt.Sprintf("%s with %s in total", total, rate.Text(unitsOf(b.settings)))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -98,11 +99,11 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 		return own
 	}
 	hasSize, log := len(own.Only(sizeKeys...)) > 0, now.Log()
-	judgesDisks := b.showsAllTopics() || after.IsSet("disk")
+	judgesDisks := b.showsAllTopics() || after.IsSet(conf.Disk)
 	isIdle := before.HasThroughput() && was.MeanBytes(units.Day) == 0 // so only today's data can be drawn
 	if hasSize && (judgesDisks || isIdle) && len(changes.Without("retention.ms")) == 0 && !log.RemoteStorage {
 		// A link can hold this change exactly, so the disks start with today's data.
-		return link.Override(link.Pairs{{Key: cluster.MeasuredRetention, Value: before.Get("retention.ms")}}, own)
+		return link.Override(link.Pairs{{Key: cluster.MeasuredRetention, Value: before.Text(conf.RetentionMs)}}, own)
 	}
 	restated := own.Without(keyset.Measurement...)
 	if isIdle || !log.Delete || log.RetentionMs < 0 && log.RetentionBytes < 0 { // today's data stays
@@ -119,7 +120,7 @@ func (b *builder) remeasured(own, shared, options, changes link.Pairs) link.Pair
 func isCurrent(in core.Input, p core.Pair) bool {
 	was, known := in.KafkaValue(p.Key)
 	now, _ := link.Input(link.Pairs{p}).KafkaValue(p.Key)
-	return known && was == now || in.IsSet(p.Key) && in.Get(p.Key) == p.Value
+	return known && was == now || in.IsSetByName(p.Key) && in.Get(p.Key) == p.Value
 }
 
 // rateText writes a throughput with at least four digits, in the units of a topic's settings, which select those of the answer.

@@ -50,7 +50,7 @@ func (b *builder) sizePerThroughput() error {
 	b.top(sized)
 	b.assumed = nil
 	for _, key := range []string{"retention.ms", "replication.factor"} {
-		if !link.Input(b.settings).IsSet(key) {
+		if !link.Input(b.settings).IsSetByName(key) {
 			b.assumed = append(b.assumed, core.Assumption{Key: key, Value: a.Scenario.Input().Get(key)})
 		}
 	}

@@ -27,7 +27,10 @@ func (in *Input) MarkUnknown(key, why string) {
 }
 
 // IsSet reports whether a setting or one of its broker synonyms has a value.
-func (in Input) IsSet(key string) bool {
+func (in Input) IsSet(key conf.ID) bool { return in.IsSetByName(key.String()) }
+
+// IsSetByName is [Input.IsSet] for a key that is known only as text, such as a row's, a set's member or a broker synonym.
+func (in Input) IsSetByName(key string) bool {
 	given := func(key string) bool {
 		text, ok := in.Given(key)
 		return ok && (key != "produce.series" || strings.TrimFunc(text, betweenRatePoints) != "") // a series needs an entry
@@ -46,14 +49,14 @@ func (in Input) IsSet(key string) bool {
 
 // IsUnknown reports whether a setting was passed to [Input.MarkUnknown] and is still unset.
 func (in Input) IsUnknown(key string) bool {
-	return !in.IsSet(key) && slices.ContainsFunc(in.hidden, func(p Pair) bool { return p.Key == key })
+	return !in.IsSetByName(key) && slices.ContainsFunc(in.hidden, func(p Pair) bool { return p.Key == key })
 }
 
 // Assumed returns the settings that were passed to [Input.MarkUnknown] and are still unset.
 func (in Input) Assumed() []Assumption {
 	var all []Assumption
 	for _, p := range in.hidden {
-		if !in.IsSet(p.Key) {
+		if !in.IsSetByName(p.Key) {
 			all = append(all, Assumption{p.Key, in.Get(p.Key), p.Value})
 		}
 	}
@@ -66,40 +69,40 @@ func (s Scenario) Assumed() []Assumption {
 	all := in.Assumed()
 	// add lists a setting only if it is not set, and only with its first reason. assume does so with the default value.
 	add := func(key, value, why string) {
-		if !in.IsSet(key) && !slices.ContainsFunc(all, func(a Assumption) bool { return a.Key == key }) {
+		if !in.IsSetByName(key) && !slices.ContainsFunc(all, func(a Assumption) bool { return a.Key == key }) {
 			all = append(all, Assumption{key, value, why})
 		}
 	}
-	assume := func(key, why string) { add(key, in.Get(key), why) }
+	assume := func(key conf.ID, why string) { add(key.String(), in.Get(key.String()), why) }
 
 	// topic.produce and produce.series each replace produce, whose default is then not used.
-	if !in.IsSet("topic.produce") && len(s.work.series) == 0 {
-		assume("produce", "No write throughput was specified, so this is an example. "+measured.HowToSpecify(""))
+	if !in.IsSet(conf.TopicProduce) && len(s.work.series) == 0 {
+		assume(conf.Produce, "No write throughput was specified, so this is an example. "+measured.HowToSpecify(""))
 	}
 	// The default record size is lowered if max.message.bytes or segment.bytes would reject it.
 	if _, lowered := in.impliedRecordSize("record.value"); lowered {
-		assume("record.value", "No record size was specified, so the largest that the topic accepts is used.")
+		assume(conf.RecordValue, "No record size was specified, so the largest that the topic accepts is used.")
 	}
 	if s.work.records { // a throughput in bytes hardly depends on the record size
-		assume("record.value", "The throughput is in records, and no record size was specified.")
+		assume(conf.RecordValue, "The throughput is in records, and no record size was specified.")
 	}
 	if s.work.peakTime > 0 { // topic.peak is in effect; without it, topic.peak.hours is not used
-		assume("topic.peak.hours", "The length of the daily peak was not specified.")
+		assume(conf.TopicPeakHours, "The length of the daily peak was not specified.")
 	}
-	assume("partitions", "No partition count was specified.")
-	assume("replication.factor", "No replication factor was specified.")
+	assume(conf.Partitions, "No partition count was specified.")
+	assume(conf.ReplicationFactor, "No replication factor was specified.")
 	codec := in.Value(conf.CompressionType)
 	topicCompresses := codec != conf.ProducerCodec && codec != conf.Uncompressed
 	if s.work.records && topicCompresses { // a throughput in bytes is already compressed
-		assume("compression.ratio", "The topic compresses records, and no ratio was specified. Set the ratio on disk.")
+		assume(conf.CompressionRatio, "The topic compresses records, and no ratio was specified. Set the ratio on disk.")
 	}
 	for _, a := range s.cleanerAssumptions() {
 		add(a.Key, a.Value, a.Why)
 	}
 	if s.disk > 0 { // these two assumptions affect only how full the disk is, so they need a disk size
-		add("brokers", in.Get("replication.factor"), "No broker count was specified, so the disk holds one replica of every partition.")
+		add("brokers", in.Text(conf.ReplicationFactor), "No broker count was specified, so the disk holds one replica of every partition.")
 		if s.preallocatedPerDisk() >= s.disk/1000 { // less than 0.1 % of the disk is not worth a mention
-			assume("disk.sparse.files", "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
+			assume(conf.DiskSparseFiles, "Preallocated index files use no space on a file system with sparse files. Set false for one without.")
 		}
 	}
 	// At most one of these two reasons applies, because a horizon is shortened only if it still shows the steady state.

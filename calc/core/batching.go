@@ -3,6 +3,7 @@ package core
 import (
 	"sort"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -65,7 +66,7 @@ func (b *batching) within(limit units.Bytes) bool {
 
 // blamed returns the setting that makes the smallest batch exceed a limit. That is batch.records if a single record would fit, and
 // otherwise the largest part of a record.
-func (b *batching) blamed(limit units.Bytes) string {
+func (b *batching) blamed(limit units.Bytes) conf.ID {
 	headers := units.Bytes(0)
 	for _, h := range b.shape.Headers {
 		headers += sim.FieldBytes(h.Key) + sim.FieldBytes(h.Value)
@@ -74,27 +75,27 @@ func (b *batching) blamed(limit units.Bytes) string {
 	one.fixed = 1
 	switch most := max(b.shape.Key, b.shape.Value); {
 	case b.fixed > 1 && one.within(limit):
-		return "batch.records"
+		return conf.BatchRecords
 	case headers > most:
-		return "record.headers"
+		return conf.RecordHeaders
 	case b.shape.Key > b.shape.Value:
-		return "record.key"
+		return conf.RecordKey
 	}
-	return "record.value"
+	return conf.RecordValue
 }
 
 // fitting formats the largest value of a setting for which batches fit a limit. It returns "" if no value fits.
 func (b *batching) fitting(key string, limit units.Bytes) string {
 	c := *b
 	var value *int64
-	switch key {
-	case "batch.size":
+	switch conf.IDOf(key) {
+	case conf.BatchSize:
 		return limit.Text() // a producer fills a batch only up to batch.size
-	case "batch.records":
+	case conf.BatchRecords:
 		value = &c.fixed
-	case "record.key":
+	case conf.RecordKey:
 		value = (*int64)(&c.shape.Key)
-	case "record.value":
+	case conf.RecordValue:
 		value = (*int64)(&c.shape.Value)
 	default:
 		return "" // record.headers is a list, so it has no largest value
@@ -230,25 +231,25 @@ func (in Input) impliedRecordSize(key string) (text string, ok bool) {
 	}
 	// Producers do not split a batch that exceeds segment.bytes. They fail, so with a real throughput the user must get that error.
 	// If the throughput is an example or zero, the error would blame traffic that nobody specified, so the sizes are lowered instead.
-	bySegment := in.IsSet("segment.bytes") && in.writesNothingReal()
-	if !bySegment && !in.IsSet("max.message.bytes") {
+	bySegment := in.IsSet(conf.SegmentBytes) && in.writesNothingReal()
+	if !bySegment && !in.IsSet(conf.MaxMessageBytes) {
 		return "", false // the usual values fit the default limits
 	}
 	number := func(key, text string) units.Bytes {
 		n, _ := slots[slotOf[key]].number(text) // 0 for an invalid text, which the resolver reports
 		return units.Bytes(n)
 	}
-	limit := number("max.message.bytes", in.Get("max.message.bytes"))
+	limit := number("max.message.bytes", in.Text(conf.MaxMessageBytes))
 	usual := number(key, settings[slotRow(key)].Default)
-	if segment := number("segment.bytes", in.Get("segment.bytes")); bySegment && segment > 0 {
+	if segment := number("segment.bytes", in.Text(conf.SegmentBytes)); bySegment && segment > 0 {
 		limit = min(limit, segment)
 	}
 	if key == "batch.size" {
 		return limit.Text(), 0 < limit && limit < usual // batch.size is only ever lowered
 	}
 	// The usual value stays if one uncompressed record, with its key and headers, fits. Otherwise the largest that fits is used.
-	headers, _ := parseHeaders(in.Get("record.headers"))
-	b := batching{shape: sim.RecordShape{Key: number("record.key", in.Get("record.key")), Value: usual, Headers: headers}}
+	headers, _ := parseHeaders(in.Text(conf.RecordHeaders))
+	b := batching{shape: sim.RecordShape{Key: number("record.key", in.Text(conf.RecordKey)), Value: usual, Headers: headers}}
 	b.ratio, _ = parseRatio("1")
 	if limit <= 0 || b.within(limit) { // no record fits a limit of 0, which also stands for an invalid text
 		return "", false

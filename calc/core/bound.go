@@ -3,6 +3,7 @@ package core
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
@@ -311,7 +312,7 @@ func (w *worstCaseConfig) byTime() Bound {
 	// segments only as they are uploaded.
 	expireTogether := late || (w.s.oneTimestamp() && !w.tiered)
 	oldest := w.oldest(expireTogether)
-	return w.sum("retention.ms", oldest, young, toCheck-kept, toRemoval-toCheck)
+	return w.sum(conf.RetentionMs, oldest, young, toCheck-kept, toRemoval-toCheck)
 }
 
 // bySize returns the bound that retention.bytes sets. OK is false if that is unlimited.
@@ -328,11 +329,11 @@ func (w *worstCaseConfig) bySize() Bound {
 	if waiting := w.s.MostBytes(w.waits); w.waits > 0 && waiting > w.bytes {
 		kept = w.waiting() // more than retention.bytes can wait for an upload, and Kafka deletes only uploaded segments
 	}
-	return w.sum("retention.bytes", oldest, kept, toCheck, toRemoval-toCheck)
+	return w.sum(conf.RetentionBytes, oldest, kept, toCheck, toRemoval-toCheck)
 }
 
 // sum builds the bound. inCheck is the data written until the next retention check, and inDelay while deleted files wait.
-func (w *worstCaseConfig) sum(limit string, oldest, kept Term, inCheck, inDelay units.Bytes) Bound {
+func (w *worstCaseConfig) sum(limit conf.ID, oldest, kept Term, inCheck, inDelay units.Bytes) Bound {
 	checkKey, delayKey := "log.retention.check.interval.ms", "file.delete.delay.ms"
 	check := Term{
 		Bytes: inCheck, Keys: []string{checkKey},
@@ -343,7 +344,7 @@ func (w *worstCaseConfig) sum(limit string, oldest, kept Term, inCheck, inDelay 
 		Formula: "written while deleted files wait, " + delayKey + " = " + w.delay.String(),
 	}
 	w.withinAll(&kept, &oldest, &check, &delay)
-	b := Bound{OK: true, Limit: limit, Terms: []Term{kept, oldest, check, delay}}
+	b := Bound{OK: true, Limit: limit.String(), Terms: []Term{kept, oldest, check, delay}}
 	for _, t := range b.Terms {
 		b.OnDisk = intmath.Add(b.OnDisk, t.Bytes)
 		if !t.Removed {

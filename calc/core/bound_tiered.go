@@ -3,6 +3,7 @@ package core
 import (
 	"math"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -115,5 +116,5 @@ func (w *worstCaseConfig) byCopy() Bound {
 	kept := w.waiting()
 	toCheck := w.sinceCheck(intmath.Add(w.waits, w.check))
 	toRemoval := w.sinceCheck(intmath.Add(intmath.Add(w.waits, w.check), w.delay))
-	return w.sum("retention.ms", w.oldest(false), kept, toCheck-kept.Bytes, toRemoval-toCheck)
+	return w.sum(conf.RetentionMs, w.oldest(false), kept, toCheck-kept.Bytes, toRemoval-toCheck)
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -49,14 +50,14 @@ func (c Compaction) DedupeBufferFor(keys int64) units.Bytes {
 
 // cleaner resolves the settings of the log cleaner and of the keys. [resolver.compaction] completes the result.
 func (r *resolver) cleaner() cleaner {
-	_, text := r.usable("record.keys.distribution")
+	_, text := r.usable(conf.RecordKeysDistribution)
 	name, exponent, _ := parseKeyDistribution(text)
 	// The exponent is parsed in hundredths, and the tombstones in hundredths of a percent. Both become billionths.
 	c := Compaction{
 		Keys: r.keys(), Distribution: sim.UniqueKeys, ZipfExponent: exponent * (sim.WholeRatio / 100),
-		Tombstones: r.number("record.tombstones") * (sim.WholeRatio / 10_000),
-		Backoff:    max(units.Millis(r.number("log.cleaner.backoff.ms")), 1),
-		threads:    r.number("log.cleaner.threads"), loadFactor: r.number("log.cleaner.io.buffer.load.factor"),
+		Tombstones: r.number(conf.RecordTombstones) * (sim.WholeRatio / 10_000),
+		Backoff:    max(units.Millis(r.number(conf.LogCleanerBackoffMs)), 1),
+		threads:    r.number(conf.LogCleanerThreads), loadFactor: r.number(conf.LogCleanerIOBufferLoadFactor),
 	}
 	// UniqueKeys is the last distribution. The others need a key count, so it stays in effect without one.
 	for d := range sim.UniqueKeys {
@@ -65,9 +66,9 @@ func (r *resolver) cleaner() cleaner {
 		}
 	}
 	c.KeysAssumed = c.Keys == 0 && !isUnique(text)
-	c.Enabled = r.flag("log.cleaner.enable") && c.threads > 0
+	c.Enabled = r.flag(conf.LogCleanerEnable) && c.threads > 0
 	// Kafka divides the dedupe buffer among the cleaner threads.
-	c.MapKeys = sim.DedupeKeys(units.Bytes(r.number("log.cleaner.dedupe.buffer.size")/max(c.threads, 1)), c.loadFactor)
+	c.MapKeys = sim.DedupeKeys(units.Bytes(r.number(conf.LogCleanerDedupeBufferSize)/max(c.threads, 1)), c.loadFactor)
 	return cleaner{Compaction: c}
 }
 
@@ -84,8 +85,8 @@ func (r *resolver) compaction(s *Scenario) {
 	shape := s.work.batching.shape
 	// Only an explicit null is an error. Null is also the default of record.key, so every compacted topic without a key size would
 	// otherwise be rejected.
-	if shape.Key == sim.Null && r.given("record.key") {
-		r.addTo("record.key", bad("", "is null, and Kafka rejects records without a key on a compacted topic (InvalidRecordException)").
+	if shape.Key == sim.Null && r.given(conf.RecordKey) {
+		r.addTo(conf.RecordKey, bad("", "is null, and Kafka rejects records without a key on a compacted topic (InvalidRecordException)").
 			WithHint("set the average key size, such as record.key=16"))
 	}
 	if shape.Value == sim.Null {
@@ -95,9 +96,9 @@ func (r *resolver) compaction(s *Scenario) {
 	switch {
 	case !c.Enabled || c.MapKeys > 0: // no cleaner runs, or it has room
 	case c.loadFactor == 0:
-		r.addTo("log.cleaner.io.buffer.load.factor", badNearest("", "leaves no room for keys in the dedupe buffer", "0.9"))
+		r.addTo(conf.LogCleanerIOBufferLoadFactor, badNearest("", "leaves no room for keys in the dedupe buffer", "0.9"))
 	default:
-		r.addTo("log.cleaner.dedupe.buffer.size", bad("", "is too small to hold one key per cleaner thread").
+		r.addTo(conf.LogCleanerDedupeBufferSize, bad("", "is too small to hold one key per cleaner thread").
 			WithHint(fmt.Sprintf("use at least %s; the default is 128MiB", c.DedupeBufferFor(1).Text())))
 	}
 	if c.Distribution != sim.UniqueKeys { // unique keys have no fixed set of live records
@@ -131,7 +132,7 @@ func (s *Scenario) cleanerAssumptions() []Assumption {
 	}
 	var all []Assumption
 	// The caller drops the assumptions about settings that are specified.
-	switch named := s.input.Get("record.keys.distribution"); {
+	switch named := s.input.Text(conf.RecordKeysDistribution); {
 	case c.Keys > 0:
 		all = append(all, Assumption{"record.keys.distribution", named,
 			"No key distribution was specified, so every key is assumed to be equally likely."})
@@ -143,7 +144,7 @@ func (s *Scenario) cleanerAssumptions() []Assumption {
 	if c.Keys > 0 && c.Distribution != sim.UniqueKeys {
 		all = append(all,
 			Assumption{"record.key", "0", "No key size was specified, so keys add no bytes to the compacted log."},
-			Assumption{"record.value", s.input.Get("record.value"), "No record size was specified. The compacted log keeps one record per key."})
+			Assumption{"record.value", s.input.Text(conf.RecordValue), "No record size was specified. The compacted log keeps one record per key."})
 	}
 	return all
 }

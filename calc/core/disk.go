@@ -1,6 +1,7 @@
 package core
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -130,11 +131,11 @@ func momentTimes(m sim.Moment, n int64) sim.Moment {
 // Doubled returns the input with twice the throughput, including its daily peak, its series and its bursts.
 func (in Input) Doubled() Input {
 	produce := "produce"
-	if in.IsSet("topic.produce") {
+	if in.IsSet(conf.TopicProduce) {
 		produce = "topic.produce" // the two cannot be combined
 	}
 	for _, key := range [...]string{produce, "topic.peak", "burst.rate"} {
-		if key == produce && in.IsSet("produce.series") {
+		if key == produce && in.IsSet(conf.ProduceSeries) {
 			continue // the series replaces it, and its default
 		}
 		if r, err := parseRate(in.Get(key)); err == nil && !r.Zero() {
@@ -157,7 +158,7 @@ func (in Input) Doubled() Input {
 			}
 			series = append(series, p.at.Text()+":"+value...)
 		}
-		_ = in.Set("produce.series", string(series))
+		in.PutText(conf.ProduceSeries, string(series))
 	}
 	return in
 }

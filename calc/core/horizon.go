@@ -1,6 +1,7 @@
 package core
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -12,7 +13,7 @@ const minHorizon = 30 * units.Day
 
 // HorizonGiven reports whether the input sets the horizon. If it does not, the horizon reaches the steady state where
 // the limits of the simulation allow.
-func (s Scenario) HorizonGiven() bool { return s.input.IsSet("horizon") }
+func (s Scenario) HorizonGiven() bool { return s.input.IsSet(conf.Horizon) }
 
 // SteadyHorizon estimates the simulated time that is needed to see the log at its largest, including a full cycle of
 // retention. ok is false if the log never stops growing, or not within 100 years.
@@ -40,7 +41,7 @@ func (s *Scenario) isIdle() bool {
 // scenario resolves the settings. Without a given horizon, it uses the first of the automatic horizons that stays within
 // the limits of the simulation.
 func (r *resolver) scenario() Scenario {
-	horizon := units.Millis(r.number("horizon"))
+	horizon := units.Millis(r.number(conf.Horizon))
 	untried := *r // a copy without the problems that this horizon causes
 	s := r.scenarioUntil(horizon)
 	if len(r.problems) > 0 {
@@ -74,7 +75,7 @@ func (r *resolver) scenario() Scenario {
 // shorter one must be at least twice the time to the steady state, or the peak could be understated. A horizon that the user set is
 // never replaced.
 func (r *resolver) shortened(problems []problem) (Scenario, *resolver, bool) {
-	if r.in.IsSet("horizon") || len(problems) != 1 || !problems[0].err.HorizonTooLong {
+	if r.in.IsSet(conf.Horizon) || len(problems) != 1 || !problems[0].err.HorizonTooLong {
 		return Scenario{}, nil, false
 	}
 	for _, horizon := range [...]units.Millis{7 * units.Day, units.Day, 6 * units.Hour, units.Hour, 10 * units.Minute} {

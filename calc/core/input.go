@@ -160,7 +160,7 @@ func (in *Input) Reset(key string) {
 // HasThroughput reports whether a throughput is set: produce, topic.produce or produce.series. Without one, a simulation is
 // only an example.
 func (in Input) HasThroughput() bool {
-	return in.IsSet("produce") || in.IsSet("topic.produce") || in.IsSet("produce.series")
+	return in.IsSet(conf.Produce) || in.IsSet(conf.TopicProduce) || in.IsSet(conf.ProduceSeries)
 }
 
 // Get returns the effective text of a key: its own value, the inherited broker value, or the default of the Kafka
@@ -325,7 +325,7 @@ func (in Input) averagePartitionRate() (rate units.Rate, ok bool) {
 		return units.Rate{}, false
 	}
 	rate, rateErr := parseRate(text)
-	partitions, countErr := parseCount(in.Get("partitions"))
+	partitions, countErr := parseCount(in.Text(conf.Partitions))
 	if rateErr != nil || countErr != nil || partitions == 0 {
 		return units.Rate{}, false
 	}

@@ -67,10 +67,10 @@ func TestDefaultsAgree(t *testing.T) {
 	assert.Equal(t, sim.DefaultLogConfig(), s.Log())
 	for _, key := range logKeys { // a scenario does not set those that have their default
 		log := sim.DefaultLogConfig()
-		value, _ := Defaults().KafkaValue(key)
-		_, err := log.Set(key, value)
-		require.NoError(t, err, key)
-		assert.Equal(t, sim.DefaultLogConfig(), log, key)
+		value, _ := Defaults().KafkaValue(key.String())
+		_, err := log.Set(key.String(), value)
+		require.NoError(t, err, key.String())
+		assert.Equal(t, sim.DefaultLogConfig(), log, key.String())
 	}
 	assert.Equal(t, sim.DefaultBrokerConfig(), s.Broker())
 }

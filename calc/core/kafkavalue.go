@@ -19,7 +19,7 @@ func (in Input) KafkaValue(key string) (value string, ok bool) {
 	row, text := &settings[slots[i].row], strings.TrimSpace(in.Get(key))
 	if text == "" {
 		// An empty text is valid for a setting without a default, and for a list such as cleanup.policy.
-		return "", !in.IsSet(key) || slots[i].check(text, anyVersion) == nil
+		return "", !in.IsSetByName(key) || slots[i].check(text, anyVersion) == nil
 	}
 	switch {
 	case row.number(): // sizes, durations and counts lose their units: 7d becomes 604800000

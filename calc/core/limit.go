@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/sim"
@@ -39,7 +40,7 @@ func (r *resolver) refused(s *Scenario, c *sim.LogConfig) (key, limitKey string,
 	key = "batch.size"
 	if w.batching.fixed > 0 || w.batching.size(1) == batch {
 		// A lower batch.size would not help: the number of records is fixed, or a single record is already too large.
-		key = w.batching.blamed(min(c.MaxMessageBytes, c.SegmentBytes))
+		key = w.batching.blamed(min(c.MaxMessageBytes, c.SegmentBytes)).String()
 	}
 	// smaller adds the fix to an error: the largest value of key with which batches fit a limit, if there is one.
 	smaller := func(e *units.FieldError, limit units.Bytes) *units.FieldError {
@@ -49,7 +50,7 @@ func (r *resolver) refused(s *Scenario, c *sim.LogConfig) (key, limitKey string,
 		return e.WithHint("use " + e.Nearest + " or less")
 	}
 	segment := "segment.bytes"
-	if r.given("internal.segment.bytes") { // it overrides segment.bytes
+	if r.given(conf.InternalSegmentBytes) { // it overrides segment.bytes
 		segment = "internal.segment.bytes"
 	}
 	call := batch * units.Bytes(w.perCall) // a follower appends all batches of a fetch at once

@@ -3,6 +3,7 @@ package core
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -39,22 +40,22 @@ func (h history) writtenWith(log sim.LogConfig) sim.LogConfig {
 
 // measuredSize validates topic.size, partition.size and oldest.record, and returns the history of the simulated partition.
 func (r *resolver) measuredSize(s *Scenario) (h history) {
-	topic, partition := r.given("topic.size"), r.given("partition.size")
+	topic, partition := r.given(conf.TopicSize), r.given(conf.PartitionSize)
 	switch {
 	case topic && partition:
-		r.addTo("partition.size", bad("", "cannot be combined with topic.size").
+		r.addTo(conf.PartitionSize, bad("", "cannot be combined with topic.size").
 			WithHint("remove one of them: topic.size counts all replicas, and partition.size counts one"))
-	case (topic || partition) && r.number("backlog") > 0:
-		r.addTo("backlog", bad("", "cannot be combined with a measured size, which is the data at the start").WithHint("remove one of them"))
+	case (topic || partition) && r.number(conf.Backlog) > 0:
+		r.addTo(conf.Backlog, bad("", "cannot be combined with a measured size, which is the data at the start").WithHint("remove one of them"))
 	case partition:
-		h.bytes = units.Bytes(r.number("partition.size"))
+		h.bytes = units.Bytes(r.number(conf.PartitionSize))
 	case topic:
-		h.bytes = units.Bytes(r.number("topic.size") / (s.partitions * s.replicas))
+		h.bytes = units.Bytes(r.number(conf.TopicSize) / (s.partitions * s.replicas))
 	}
 	// Both sizes describe the average partition, but with skew the hottest one is simulated.
 	h.bytes = units.Bytes(intmath.MulDiv(int64(h.bytes), s.hottest.num, s.hottest.den))
-	if r.given("oldest.record") {
-		h.age = units.Millis(r.number("oldest.record"))
+	if r.given(conf.OldestRecord) {
+		h.age = units.Millis(r.number(conf.OldestRecord))
 	}
 	return h
 }
@@ -102,9 +103,9 @@ func (r *resolver) startFrom(s *Scenario, h history) {
 // checkSegments reports whether the segments of a measured replica are few enough to simulate, and refuses its size if not.
 func (r *resolver) checkSegments(segments int64) bool {
 	if segments > MaxSegments {
-		key := "partition.size"
-		if r.given("topic.size") {
-			key = "topic.size"
+		var key conf.ID = conf.PartitionSize
+		if r.given(conf.TopicSize) {
+			key = conf.TopicSize
 		}
 		r.addTo(key, bad("", fmt.Sprintf("is about %s segments per replica, above the simulation limit of %s", roundCount(segments), roundCount(MaxSegments))).
 			WithHint("check the size and the partition count, or raise segment.bytes and segment.ms"))

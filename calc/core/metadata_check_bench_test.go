@@ -10,7 +10,7 @@ func twenty(tb testing.TB) []TopicInput {
 	var topics []TopicInput
 	for i := range 20 {
 		in := given(tb, "remote.storage.enable", "true", "partitions", "50", "produce", fmt.Sprintf("%dKiB/s", 100+10*i),
-			"retention.ms", fmt.Sprintf("%dd", 3+i), "local.retention.ms", "6h", "horizon", "365d", metadataRetention, "30d")
+			"retention.ms", fmt.Sprintf("%dd", 3+i), "local.retention.ms", "6h", "horizon", "365d", metadataRetentionName, "30d")
 		topics = append(topics, TopicInput{Name: fmt.Sprintf("topic-%d", i), Input: in})
 	}
 	return topics

@@ -52,16 +52,16 @@ const (
 
 // The keys of the metadata topic's settings.
 const (
-	metadataRetention  = "rlmm.config.remote.log.metadata.topic.retention.ms"
-	metadataPartitions = "rlmm.config.remote.log.metadata.topic.num.partitions"
-	metadataReplicas   = "rlmm.config.remote.log.metadata.topic.replication.factor"
+	metadataRetention  = conf.RlmmConfigRemoteLogMetadataTopicRetentionMs
+	metadataPartitions = conf.RlmmConfigRemoteLogMetadataTopicNumPartitions
+	metadataReplicas   = conf.RlmmConfigRemoteLogMetadataTopicReplicationFactor
 )
 
 // notOfCourse lists the settings that do not affect the remote history of a partition.
 var notOfCourse = map[string]bool{
 	"topic.name": true, "topic.id": true, "partitions": true, "replication.factor": true, "brokers": true, "restart.all": true,
-	"remote.price": true, "remote.outage.tolerated": true, "clock.skew": true, metadataRetention: true,
-	metadataPartitions: true, metadataReplicas: true,
+	"remote.price": true, "remote.outage.tolerated": true, "clock.skew": true, metadataRetention.String(): true,
+	metadataPartitions.String(): true, metadataReplicas.String(): true,
 }
 
 // NewMetadataCheckWith validates the input for one or more topics. own holds the known config overrides of
@@ -86,11 +86,11 @@ func NewMetadataCheckWith(topics []TopicInput, own conf.Edits, wanted func() boo
 	var problems []error
 	// The settings of the whole check are those of the first topic.
 	first := newResolver(topics[0].Input, every)
-	c.restart = units.Millis(first.number("restart.all"))
-	c.price = first.number("remote.price")
-	c.outage = units.Millis(first.number("remote.outage.tolerated"))
-	c.skew = units.Millis(first.number("clock.skew"))
-	c.brokers = first.number("brokers")
+	c.restart = units.Millis(first.number(conf.RestartAll))
+	c.price = first.number(conf.RemotePrice)
+	c.outage = units.Millis(first.number(conf.RemoteOutageTolerated))
+	c.skew = units.Millis(first.number(conf.ClockSkew))
+	c.brokers = first.number(conf.Brokers)
 	config, wrong := metadataConfig(first, own)
 	problems = append(problems, wrong...)
 	c.config = config
@@ -167,14 +167,14 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 	in := given.Input
 	t := TieredTopic{Name: given.Name}
 	if t.Name == "" {
-		t.Name = in.Get("topic.name")
+		t.Name = in.Text(conf.TopicName)
 	}
 	if err := validateTieredName(t.Name); err != nil {
 		return t, err.At("topic.name", t.Name)
 	}
 	text := given.ID
 	if text == "" {
-		text = in.Get("topic.id")
+		text = in.Text(conf.TopicID)
 	}
 	t.ID = TopicIDOf(t.Name) // a stand-in, unless the real ID is given; it selects the metadata partitions
 	if text != "" {
@@ -183,8 +183,8 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 		}
 		t.ID, _ = ParseTopicID(text)
 	}
-	if on, _ := parseFlag(in.Get("remote.storage.enable")); !on {
-		return t, bad("", "the topic is not tiered, so it has no remote log metadata").WithHint("set remote.storage.enable=true").At("remote.storage.enable", in.Get("remote.storage.enable"))
+	if on, _ := parseFlag(in.Text(conf.RemoteStorageEnable)); !on {
+		return t, bad("", "the topic is not tiered, so it has no remote log metadata").WithHint("set remote.storage.enable=true").At("remote.storage.enable", in.Text(conf.RemoteStorageEnable))
 	}
 	// Topics with equal texts here have the same remote history, and share one simulation.
 	var same strings.Builder
@@ -199,7 +199,7 @@ func (c *MetadataCheck) topic(given TopicInput) (TieredTopic, error) {
 		return t, err
 	}
 	if s.remote == nil { // a tiered topic has no simulated remote storage only if its steps state the uploads
-		return t, bad("", "sets the uploads manually, so the check cannot simulate them").WithHint("remove copied-to and copy-every").At("steps", in.Get("steps"))
+		return t, bad("", "sets the uploads manually, so the check cannot simulate them").WithHint("remove copied-to and copy-every").At("steps", in.Text(conf.Steps))
 	}
 	// The partition count affects one partition only through its throughput and its batches.
 	fmt.Fprint(&same, s.hottest, s.Rate(), s.work.batching.at(s.work.peak()), s.Batch())
@@ -228,16 +228,16 @@ func metadataConfig(r *resolver, own conf.Edits) (c MetadataConfig, problems []e
 	}
 	// The plugin creates the topic with these two overrides.
 	in.Put(conf.CleanupPolicy, conf.Delete)
-	_ = in.Set("retention.ms", strconv.FormatInt(r.number(metadataRetention), 10))
+	in.PutText(conf.RetentionMs, strconv.FormatInt(r.number(metadataRetention), 10))
 	itself := map[string]bool{} // the keys that own sets
 	for _, p := range own {
 		switch {
 		// An existing topic has its own counts, whatever the plugin would create it with.
-		case p.Key == "partitions":
+		case p.Sets(conf.Partitions):
 			problems = append(problems, parseOwnCount(&c.Partitions, metadataPartitions, p)...)
-		case p.Key == "replication.factor":
+		case p.Sets(conf.ReplicationFactor):
 			problems = append(problems, parseOwnCount(&c.Replicas, metadataReplicas, p)...)
-		case topicKey(p.Key) == nil && p.Key != "remote.storage.enable" && p.Key != "cleanup.policy":
+		case topicKey(p.Key) == nil && !p.Sets(conf.RemoteStorageEnable) && !p.Sets(conf.CleanupPolicy):
 			// topicKey accepts the topic configs that affect the log, and the others are ignored. The simulation of the metadata
 			// topic supports only an untiered log with retention, so the two other keys are left out. findTraps reports compact.
 			itself[p.Key] = true
@@ -263,9 +263,9 @@ func metadataConfig(r *resolver, own conf.Edits) (c MetadataConfig, problems []e
 }
 
 // parseOwnCount parses a count from the metadata topic's description, within the bounds of the equivalent setting key.
-func parseOwnCount(to *int64, key string, p conf.Edit) []error {
+func parseOwnCount(to *int64, key conf.ID, p conf.Edit) []error {
 	var in Input
-	if err := in.Set(key, p.Value); err != nil {
+	if err := in.Set(key.String(), p.Value); err != nil {
 		for _, e := range Problems(err) {
 			own := *e
 			own.Key = p.Key
@@ -286,14 +286,14 @@ func ofMetadataTopic(e *units.FieldError) *units.FieldError {
 // chooseHorizon returns the specified horizon, or else one that covers the lifetimes of an uploaded segment and its
 // metadata, and every scheduled outage.
 func (c *MetadataCheck) chooseHorizon(topics []TopicInput, first *resolver) (span units.Millis, given bool) {
-	if _, given := first.in.Given("horizon"); given && first.sound("horizon") {
-		return units.Millis(first.number("horizon")), true
+	if given := first.in.Has(conf.Horizon); given && first.sound(conf.Horizon) {
+		return units.Millis(first.number(conf.Horizon)), true
 	}
 	var longest, outageEnds units.Millis
 	for _, t := range topics {
 		r := newResolver(t.Input, every)
-		longest = max(longest, units.Millis(r.number("retention.ms")))
-		for _, o := range GivenOutages(t.Input.Get("steps")) {
+		longest = max(longest, units.Millis(r.number(conf.RetentionMs)))
+		for _, o := range GivenOutages(t.Input.Text(conf.Steps)) {
 			if o.To != units.Never {
 				outageEnds = max(outageEnds, o.To)
 			}
@@ -404,7 +404,7 @@ func (c *MetadataCheck) findTraps(own conf.Edits) (traps []Trap) {
 			"Set retention.bytes=-1 on " + MetadataTopicName + "."})
 	}
 	for _, p := range own { // the simulated config always has cleanup.policy=delete, so only the overrides show compact
-		if p.Key == "cleanup.policy" && conf.PolicyIn(p.Value).Compacts() {
+		if p.Sets(conf.CleanupPolicy) && conf.PolicyIn(p.Value).Compacts() {
 			traps = append(traps, Trap{TrapCompacted, "", p.Key, p.Value,
 				"Metadata events have no keys. A compacted topic rejects them, so every upload fails.", "Set cleanup.policy=delete on " + MetadataTopicName + "."})
 		}
@@ -412,16 +412,16 @@ func (c *MetadataCheck) findTraps(own conf.Edits) (traps []Trap) {
 	for i := range c.topics {
 		t := &c.topics[i]
 		s := &t.Scenario
-		found := func(kind TrapKind, key, value, why, way string) {
-			traps = append(traps, Trap{kind, t.Name, key, value, why, way})
+		found := func(kind TrapKind, key conf.ID, value, why, way string) {
+			traps = append(traps, Trap{kind, t.Name, key.String(), value, why, way})
 		}
 		switch {
 		case s.log.RetentionMs >= 0 || !finite: // the segments expire by time, or the metadata never does
 		case s.log.RetentionBytes < 0: // neither time nor size limits the topic
-			found(TrapForever, "retention.ms", "-1", "The topic's remote segments are never deleted, but their metadata expires.",
+			found(TrapForever, conf.RetentionMs, "-1", "The topic's remote segments are never deleted, but their metadata expires.",
 				"Set retention.ms=-1 on the metadata topic, or set a retention time on this topic.")
 		default: // only retention.bytes limits it
-			found(TrapSizeOnly, "retention.bytes", s.log.RetentionBytes.Text(),
+			found(TrapSizeOnly, conf.RetentionBytes, s.log.RetentionBytes.Text(),
 				"The age of the remote segments depends on the throughput. If writes stop, the segments stay forever.",
 				"Set retention.ms=-1 on the metadata topic, or also set retention.ms on this topic.")
 		}
@@ -433,7 +433,7 @@ func (c *MetadataCheck) findTraps(own conf.Edits) (traps []Trap) {
 			}
 			raised := kept >= 0 && (do.Log.RetentionMs > kept || do.Log.RetentionMs < 0)
 			if finite && raised { // a lower retention only deletes segments sooner
-				found(TrapRaised, "steps", step.At.Text()+" retention.ms="+settings[slotRow("retention.ms")].text(int64(do.Log.RetentionMs)),
+				found(TrapRaised, conf.Steps, step.At.Text()+" retention.ms="+settings[slotRow("retention.ms")].text(int64(do.Log.RetentionMs)),
 					"Segments that are already uploaded are retained longer after this change, but their metadata is not.",
 					"First raise the metadata retention by the same amount. Then wait for the topic's previous retention time.")
 			}
@@ -446,20 +446,20 @@ func (c *MetadataCheck) findTraps(own conf.Edits) (traps []Trap) {
 			if s.version < units.V4_0 {
 				value += ", the default before Kafka 4.0"
 			}
-			found(TrapAhead, "message.timestamp.after.max.ms", value,
+			found(TrapAhead, conf.MessageTimestampAfterMaxMs, value,
 				"One record with a future timestamp can keep its segment long after the metadata has expired.",
 				"Set message.timestamp.after.max.ms=1h, or message.timestamp.type=LogAppendTime.")
 		}
 		// On MSK, the segments would stay longer than simulated, and could outlive metadata that expires. The check does not know
 		// where the cluster runs, so it reports every topic with a retention below MSK's minimum.
 		if finite && s.log.RetentionMs >= 0 && s.log.RetentionMs < 3*units.Day {
-			found(TrapMSK, "retention.ms", s.log.RetentionMs.Text(),
+			found(TrapMSK, conf.RetentionMs, s.log.RetentionMs.Text(),
 				"On Amazon MSK, a tiered topic retains records for at least 3 days.",
 				"For MSK, run the check with retention.ms=3d.")
 		}
 		for _, o := range s.scheduledOutages() {
 			if o.To == units.Never {
-				found(TrapOutage, "steps", o.From.Text()+stepDown, "During an outage, no remote segment is deleted, and local segments stay until they are uploaded.",
+				found(TrapOutage, conf.Steps, o.From.Text()+stepDown, "During an outage, no remote segment is deleted, and local segments stay until they are uploaded.",
 					"Specify the length of the outage, such as remote-down 2h.")
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sim"
@@ -447,39 +448,39 @@ func anyCheck(t *rapid.T, restart units.Millis) (MetadataCheck, *naive) {
 	n.started, n.update = shape.Batch(sim.CopySegmentStarted), shape.Batch(sim.CopySegmentFinished)
 
 	var in Input
-	set := func(key string, value any) {
-		if err := in.Set(key, fmt.Sprint(value)); err != nil {
+	set := func(key conf.ID, value any) {
+		if err := in.Set(key.String(), fmt.Sprint(value)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	set("kafka.version", "4.4")
-	set("topic.name", "topic")
-	set("horizon", int64(horizon))
-	set("partitions", partitions)
-	set("produce", fmt.Sprintf("1 records/%dms", n.num))
-	set("produce.stop", int64(n.stop))
-	set("record.value", 230)
-	set("batch.records", 1)
-	set("internal.segment.bytes", int64(n.segmentBytes))
-	set("segment.ms", int64(n.segmentMs))
-	set("retention.ms", int64(n.retentionMs))
-	set("retention.bytes", int64(n.retentionBytes))
-	set("remote.storage.enable", true)
-	set("remote.log.manager.task.interval.ms", int64(n.beat))
-	set("remote.upload.rate", "1TiB/s")
-	set("remote.upload.latency", int64(max(0, n.upload-1))) // its few bytes take a millisecond
+	set(conf.KafkaVersion, "4.4")
+	set(conf.TopicName, "topic")
+	set(conf.Horizon, int64(horizon))
+	set(conf.Partitions, partitions)
+	set(conf.Produce, fmt.Sprintf("1 records/%dms", n.num))
+	set(conf.ProduceStop, int64(n.stop))
+	set(conf.RecordValue, 230)
+	set(conf.BatchRecords, 1)
+	set(conf.InternalSegmentBytes, int64(n.segmentBytes))
+	set(conf.SegmentMs, int64(n.segmentMs))
+	set(conf.RetentionMs, int64(n.retentionMs))
+	set(conf.RetentionBytes, int64(n.retentionBytes))
+	set(conf.RemoteStorageEnable, true)
+	set(conf.RemoteLogManagerTaskIntervalMs, int64(n.beat))
+	set(conf.RemoteUploadRate, "1TiB/s")
+	set(conf.RemoteUploadLatency, int64(max(0, n.upload-1))) // its few bytes take a millisecond
 	if n.upload == 0 {
 		n.upload = 1
 	}
-	set("remote.delete.latency", int64(n.deletion))
-	set("log.initial.task.delay.ms", int64(n.delay))
-	set("message.timestamp.after.max.ms", 0) // the default of one hour would hide all other terms of the minimum retention
-	set("clock.skew", 0)
-	set("log.retention.check.interval.ms", int64(n.check))
+	set(conf.RemoteDeleteLatency, int64(n.deletion))
+	set(conf.LogInitialTaskDelayMs, int64(n.delay))
+	set(conf.MessageTimestampAfterMaxMs, 0) // the default of one hour would hide all other terms of the minimum retention
+	set(conf.ClockSkew, 0)
+	set(conf.LogRetentionCheckIntervalMs, int64(n.check))
 	set(metadataPartitions, 1)
 	set(metadataRetention, int64(n.metaRetentionMs))
 	if restart != units.Never {
-		set("restart.all", int64(restart))
+		set(conf.RestartAll, int64(restart))
 	}
 	own := []Pair{{"segment.ms", fmt.Sprint(int64(n.metaSegmentMs))}, {"internal.segment.bytes", fmt.Sprint(int64(n.metaSegmentBytes))},
 		{"retention.bytes", fmt.Sprint(int64(n.metaRetentionBytes))}}
@@ -487,7 +488,7 @@ func anyCheck(t *rapid.T, restart units.Millis) (MetadataCheck, *naive) {
 		from := units.Millis(one("down", 20, 60, 101))
 		time := units.Millis(one("for", 1, 17, 60))
 		n.downStep, n.downTo = from, from+time
-		set("steps", fmt.Sprintf("%d remote-down %d", int64(from), int64(time)))
+		set(conf.Steps, fmt.Sprintf("%d remote-down %d", int64(from), int64(time)))
 	}
 	c, err := newMetadataCheck([]TopicInput{{Input: in}}, own)
 	if err != nil {

@@ -10,10 +10,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
 )
+
+var metadataRetentionName = metadataRetention.String()
 
 // lossOf returns when the first event of a course is deleted.
 func lossOf(c MetadataConfig, until units.Millis, streams ...*RemoteCourse) (lost units.Millis) {
@@ -71,7 +74,7 @@ func runCheck(t *testing.T, own []Pair, pairs ...string) MetadataFinding {
 // Reference: rules E38: R_u = 30 d, R_m = 7 d, a metadata segment lasts 7 d: events are lost 7 to 14 days (and a check) after
 // they are written, and segments dangle from then until they are 30 days old.
 func TestE38ShortMetadataRetention(t *testing.T) {
-	f := runCheck(t, nil, "retention.ms", "30d", metadataRetention, "7d", "produce", "100KiB/s", "partitions", "50")
+	f := runCheck(t, nil, "retention.ms", "30d", metadataRetentionName, "7d", "produce", "100KiB/s", "partitions", "50")
 	assert.Equal(t, VerdictAtRisk, f.Verdict)
 	assert.False(t, f.Covered)
 	w := f.Topics[0].First
@@ -90,16 +93,16 @@ func TestMetadataMustOutliveEveryTopic(t *testing.T) {
 	a := runCheck(t, nil, pairs...)
 	assert.Equal(t, VerdictUnbounded, a.Verdict)
 	assert.True(t, a.Covered)
-	b := runCheck(t, nil, append(pairs, metadataRetention, "604800000")...)
+	b := runCheck(t, nil, append(pairs, metadataRetentionName, "604800000")...)
 	assert.Equal(t, VerdictAtRisk, b.Verdict)
-	c := runCheck(t, nil, append(pairs, metadataRetention, "16000000000")...)
+	c := runCheck(t, nil, append(pairs, metadataRetentionName, "16000000000")...)
 	assert.Equal(t, VerdictSafe, c.Verdict)
 	assert.True(t, c.Covered)
 	margin := 16_000_000_000 - c.Least.Terms[0].Time
 	assert.Equal(t, "5.19", fmt.Sprintf("%.2f", float64(margin)/float64(units.Day)))
 
 	// Unlimited retention needs unlimited metadata. Neither the metadata topic nor a compacted topic can be tiered.
-	f := runCheck(t, nil, "retention.ms", "-1", "produce", "20KiB/s", metadataRetention, "30d")
+	f := runCheck(t, nil, "retention.ms", "-1", "produce", "20KiB/s", metadataRetentionName, "30d")
 	assert.Equal(t, VerdictAtRisk, f.Verdict)
 	assert.Equal(t, units.Millis(units.Unlimited), f.Least.Time)
 	assert.Equal(t, TrapForever, f.Traps[0].Kind)
@@ -186,7 +189,7 @@ func TestRecordedDangling(t *testing.T) {
 		return courses[0]
 	}
 	short := pairs("produce", "100 records/s", "produce.stop", "60s", "retention.ms", "4min",
-		metadataRetention, "30s", metadataPartitions, "5", "restart.all", "136539", "batch.records", "1")
+		metadataRetentionName, "30s", metadataPartitions.String(), "5", "restart.all", "136539", "batch.records", "1")
 	f := runCheck(t, nil, short...)
 	assert.Equal(t, VerdictAtRisk, f.Verdict)
 	r := record(t, "16c_rlmm_retention_dangling")
@@ -231,16 +234,16 @@ func TestTraps(t *testing.T) {
 		own   []Pair
 		pairs []string
 	}{
-		{TrapSize, nil, []string{"log.retention.bytes", "1GiB", metadataRetention, "60d"}},
-		{TrapSize, []Pair{{"retention.bytes", "1000000"}}, []string{metadataRetention, "60d"}},
-		{TrapForever, nil, []string{"retention.ms", "-1", metadataRetention, "60d"}},
-		{TrapSizeOnly, nil, []string{"retention.ms", "-1", "retention.bytes", "50GiB", metadataRetention, "60d"}},
-		{TrapRaised, nil, []string{"retention.ms", "7d", "steps", "20d retention.ms=50d", metadataRetention, "30d"}},
-		{TrapAhead, nil, []string{"kafka.version", "3.9", metadataRetention, "60d"}},
-		{TrapAhead, nil, []string{"steps", "1d message.timestamp.after.max.ms=9223372036854775807", metadataRetention, "60d"}},
-		{TrapMSK, nil, []string{"retention.ms", "1d", metadataRetention, "60d"}},
-		{TrapOutage, nil, []string{"retention.ms", "4d", "steps", "5d remote-down", metadataRetention, "60d", "remote.log.manager.task.interval.ms", "5min"}},
-		{TrapCompacted, []Pair{{"cleanup.policy", "compact"}}, []string{metadataRetention, "60d"}},
+		{TrapSize, nil, []string{"log.retention.bytes", "1GiB", metadataRetentionName, "60d"}},
+		{TrapSize, []Pair{{"retention.bytes", "1000000"}}, []string{metadataRetentionName, "60d"}},
+		{TrapForever, nil, []string{"retention.ms", "-1", metadataRetentionName, "60d"}},
+		{TrapSizeOnly, nil, []string{"retention.ms", "-1", "retention.bytes", "50GiB", metadataRetentionName, "60d"}},
+		{TrapRaised, nil, []string{"retention.ms", "7d", "steps", "20d retention.ms=50d", metadataRetentionName, "30d"}},
+		{TrapAhead, nil, []string{"kafka.version", "3.9", metadataRetentionName, "60d"}},
+		{TrapAhead, nil, []string{"steps", "1d message.timestamp.after.max.ms=9223372036854775807", metadataRetentionName, "60d"}},
+		{TrapMSK, nil, []string{"retention.ms", "1d", metadataRetentionName, "60d"}},
+		{TrapOutage, nil, []string{"retention.ms", "4d", "steps", "5d remote-down", metadataRetentionName, "60d", "remote.log.manager.task.interval.ms", "5min"}},
+		{TrapCompacted, []Pair{{"cleanup.policy", "compact"}}, []string{metadataRetentionName, "60d"}},
 	} {
 		f := runCheck(t, c.own, append([]string{"produce", "50KiB/s"}, c.pairs...)...)
 		var kinds []TrapKind
@@ -252,7 +255,7 @@ func TestTraps(t *testing.T) {
 		}
 		assert.Contains(t, kinds, c.want, "%v", c.pairs)
 	}
-	assert.Empty(t, runCheck(t, nil, "produce", "50KiB/s", metadataRetention, "60d").Traps)
+	assert.Empty(t, runCheck(t, nil, "produce", "50KiB/s", metadataRetentionName, "60d").Traps)
 
 	// Traps of one kind are grouped. The first topics are named, and the others counted.
 	g := MetadataFinding{Traps: []Trap{{Kind: TrapMSK, Topic: "a", Key: "k", Found: "1"}, {Kind: TrapSize, Key: "s", Found: "x"},
@@ -273,7 +276,7 @@ func TestTraps(t *testing.T) {
 	assert.False(t, f.Covered)
 
 	// If retention is raised later, the existing segments outlive their metadata.
-	raised := []string{"produce", "50KiB/s", "retention.ms", "7d", metadataRetention, "10d", "horizon", "60d", "partitions", "50"}
+	raised := []string{"produce", "50KiB/s", "retention.ms", "7d", metadataRetentionName, "10d", "horizon", "60d", "partitions", "50"}
 	assert.Equal(t, VerdictSafe, runCheck(t, nil, raised...).Verdict)
 	f = runCheck(t, nil, append(raised, "steps", "20d retention.ms=30d")...)
 	assert.Equal(t, VerdictAtRisk, f.Verdict)
@@ -284,7 +287,7 @@ func TestTraps(t *testing.T) {
 // reported, and unknown keys are ignored.
 func TestMetadataTopicItself(t *testing.T) {
 	check := func(own ...Pair) (MetadataCheck, error) {
-		in := given(t, "remote.storage.enable", "true", "produce", "50KiB/s", metadataRetention, "7d", metadataPartitions, "10", metadataReplicas, "2")
+		in := given(t, "remote.storage.enable", "true", "produce", "50KiB/s", metadataRetentionName, "7d", metadataPartitions.String(), "10", metadataReplicas.String(), "2")
 		return newMetadataCheck([]TopicInput{{Input: in}}, own)
 	}
 	c, err := check()
@@ -306,7 +309,7 @@ func TestMetadataTopicItself(t *testing.T) {
 
 // The terms add up, and each has a name and a reason. So has each delay that does not count.
 func TestLeastRetention(t *testing.T) {
-	f := runCheck(t, nil, "produce", "100KiB/s", metadataRetention, "9d", "remote.outage.tolerated", "2h")
+	f := runCheck(t, nil, "produce", "100KiB/s", metadataRetentionName, "9d", "remote.outage.tolerated", "2h")
 	sum := units.Millis(0)
 	for _, term := range f.Least.Terms {
 		sum += term.Time
@@ -322,7 +325,7 @@ func TestLeastRetention(t *testing.T) {
 	assert.Greater(t, f.Default.Total, f.Disk.Total, "what it saves")
 	assert.Equal(t, f.Disk.PerBroker, f.Advised.PerBroker, "nine days are nine days")
 
-	f = runCheck(t, nil, "produce", "100KiB/s", metadataRetention, "9d", "remote.outage.tolerated", "never")
+	f = runCheck(t, nil, "produce", "100KiB/s", metadataRetentionName, "9d", "remote.outage.tolerated", "never")
 	assert.False(t, f.Least.OK)
 	assert.Contains(t, f.Least.Why, "remote.outage.tolerated")
 }
@@ -348,7 +351,7 @@ func TestManyTopics(t *testing.T) {
 	var topics []TopicInput
 	for i := range 200 {
 		topics = append(topics, TopicInput{Name: fmt.Sprintf("topic-%d", i), Input: given(t, "remote.storage.enable", "true", "produce", "20KiB/s",
-			"retention.ms", fmt.Sprintf("%dd", 3+20*(i%2)), metadataRetention, "10d", "partitions", "2")})
+			"retention.ms", fmt.Sprintf("%dd", 3+20*(i%2)), metadataRetentionName, "10d", "partitions", "2")})
 	}
 	c, err := newMetadataCheck(topics, nil)
 	require.NoError(t, err)
@@ -362,26 +365,29 @@ func TestManyTopics(t *testing.T) {
 
 // Each error names the setting and Kafka's own message, and no error is dropped.
 func TestBadTieredInput(t *testing.T) {
-	for _, c := range []struct{ key, problem, pairs string }{
-		{"remote.storage.enable", "for compacted topics", "cleanup.policy=compact"},
-		{"remote.storage.enable", "for compacted topics", "cleanup.policy=compact,delete kafka.version=4.2"},
-		{"local.retention.ms", "is above retention.ms=1d", "retention.ms=1d local.retention.ms=2d"},
-		{"local.retention.bytes", "is above retention.bytes=1GiB", "retention.bytes=1GiB local.retention.bytes=2GiB"},
-		{"local.retention.ms", "is unlimited", "retention.ms=1d local.retention.ms=-1"},
-		{"remote.log.manager.task.interval.ms", "minimum of 1", "remote.log.manager.task.interval.ms=0"},
-		{"log.retention.check.interval.ms", "minimum of 1", "log.retention.check.interval.ms=0"},
-		{"remote.price", "is zero", "remote.price=0"},
-		{"remote.price", "number", "remote.price=cheap"},
-		{metadataRetention, "is 0", metadataRetention + "=0"},
-		{metadataRetention, "minimum of -1", metadataRetention + "=-2"},
-		{"remote.upload.rate", "is zero", "remote.upload.rate=0/s"},
-		{"steps", "outage of length 0", "steps=1d;remote-down;0s"},
-		{"topic.name", "not valid in a topic name", "topic.name=a/b"},
-		{"topic.name", "maximum of 249", "topic.name=" + strings.Repeat("a", 250)},
-		{"topic.name", "not a valid topic name", "topic.name=.."},
-		{"topic.id", "not a topic ID", "topic.id=abc"},
-		{"partitions", "20000 tiered partitions", "partitions=30000"},
-		{"remote.storage.enable", "is not tiered", "remote.storage.enable=false"},
+	for _, c := range []struct {
+		key            conf.ID
+		problem, pairs string
+	}{
+		{conf.RemoteStorageEnable, "for compacted topics", "cleanup.policy=compact"},
+		{conf.RemoteStorageEnable, "for compacted topics", "cleanup.policy=compact,delete kafka.version=4.2"},
+		{conf.LocalRetentionMs, "is above retention.ms=1d", "retention.ms=1d local.retention.ms=2d"},
+		{conf.LocalRetentionBytes, "is above retention.bytes=1GiB", "retention.bytes=1GiB local.retention.bytes=2GiB"},
+		{conf.LocalRetentionMs, "is unlimited", "retention.ms=1d local.retention.ms=-1"},
+		{conf.RemoteLogManagerTaskIntervalMs, "minimum of 1", "remote.log.manager.task.interval.ms=0"},
+		{conf.LogRetentionCheckIntervalMs, "minimum of 1", "log.retention.check.interval.ms=0"},
+		{conf.RemotePrice, "is zero", "remote.price=0"},
+		{conf.RemotePrice, "number", "remote.price=cheap"},
+		{metadataRetention, "is 0", metadataRetentionName + "=0"},
+		{metadataRetention, "minimum of -1", metadataRetentionName + "=-2"},
+		{conf.RemoteUploadRate, "is zero", "remote.upload.rate=0/s"},
+		{conf.Steps, "outage of length 0", "steps=1d;remote-down;0s"},
+		{conf.TopicName, "not valid in a topic name", "topic.name=a/b"},
+		{conf.TopicName, "maximum of 249", "topic.name=" + strings.Repeat("a", 250)},
+		{conf.TopicName, "not a valid topic name", "topic.name=.."},
+		{conf.TopicID, "not a topic ID", "topic.id=abc"},
+		{conf.Partitions, "20000 tiered partitions", "partitions=30000"},
+		{conf.RemoteStorageEnable, "is not tiered", "remote.storage.enable=false"},
 	} {
 		in := given(t, "remote.storage.enable", "true", "horizon", "1d")
 		for pair := range strings.FieldsSeq(c.pairs) {
@@ -391,7 +397,7 @@ func TestBadTieredInput(t *testing.T) {
 		_, err := newMetadataCheck([]TopicInput{{Input: in}}, nil)
 		var found bool
 		for _, p := range Problems(err) {
-			found = found || p.Key == c.key && strings.Contains(p.Problem, c.problem) && p.WayOut() != ""
+			found = found || p.Key == c.key.String() && strings.Contains(p.Problem, c.problem) && p.WayOut() != ""
 		}
 		assert.True(t, found, "%s: %v", c.pairs, err)
 	}
@@ -413,13 +419,13 @@ func TestBadTieredInput(t *testing.T) {
 // never deleted.
 func TestLivesToShow(t *testing.T) {
 	short := []string{"produce", "100KiB/s", "segment.bytes", "16MiB", "horizon", "20d"}
-	f := runCheck(t, nil, append(short, "retention.ms", "5d", metadataRetention, "1d", "log.roll.ms", "1h")...)
+	f := runCheck(t, nil, append(short, "retention.ms", "5d", metadataRetentionName, "1d", "log.roll.ms", "1h")...)
 	w, ok := f.Lives()
 	assert.True(t, ok)
 	assert.Equal(t, f.Topics[0].First, w)
 	assert.Less(t, w.Lost, w.Deleted)
 
-	f = runCheck(t, nil, append(short, "retention.ms", "1d", metadataRetention, "3d", "log.roll.ms", "1h")...)
+	f = runCheck(t, nil, append(short, "retention.ms", "1d", metadataRetentionName, "3d", "log.roll.ms", "1h")...)
 	w, ok = f.Lives()
 	assert.True(t, ok)
 	require.Equal(t, VerdictSafe, f.Verdict)
@@ -460,7 +466,7 @@ func TestCheckIsInSlices(t *testing.T) {
 // A timestamp setting that a step applies on the first day needs the same minimum retention as one that holds from the start.
 func TestLeastRetentionCountsScheduledTimestampLimits(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 103))
-	topic := []string{"produce", "1KiB/s", "retention.ms", "7d", metadataRetention, "9d", "horizon", "20d"}
+	topic := []string{"produce", "1KiB/s", "retention.ms", "7d", metadataRetentionName, "9d", "horizon", "20d"}
 	for range 5 {
 		limit := fmt.Sprintf("%dd", 3+random.IntN(60))
 		fromStart := runCheck(t, nil, append(topic, "message.timestamp.after.max.ms", limit)...)
@@ -478,7 +484,7 @@ func TestLeastRetentionCountsScheduledTimestampLimits(t *testing.T) {
 }
 
 func TestTheMetadataCheckCoversAScheduledOutage(t *testing.T) {
-	settings := []string{"produce", "10kB/s", "retention.ms", "7d", metadataRetention, "9d", "steps", "60d remote-down 10d"}
+	settings := []string{"produce", "10kB/s", "retention.ms", "7d", metadataRetentionName, "9d", "steps", "60d remote-down 10d"}
 	f := runCheck(t, nil, settings...)
 	assert.Equal(t, 72*units.Day, f.Horizon)
 	assert.False(t, f.Covered)
@@ -491,7 +497,7 @@ func TestTheMetadataCheckCoversAScheduledOutage(t *testing.T) {
 }
 
 func TestTheLargestLongDoesNotLimitTheMetadata(t *testing.T) {
-	f := runCheck(t, nil, "produce", "1kB/s", "retention.ms", "-1", metadataRetention, longMax, "log.retention.bytes", longMax)
+	f := runCheck(t, nil, "produce", "1kB/s", "retention.ms", "-1", metadataRetentionName, longMax, "log.retention.bytes", longMax)
 	assert.Equal(t, VerdictUnbounded, f.Verdict)
 	assert.True(t, f.Covered)
 }

@@ -37,7 +37,7 @@ func (s *Scenario) site() *usage.Site {
 		return given
 	}
 	plain := usage.DefaultSite()
-	if s.input.IsSet("seed") { // a given seed selects one of Kafka's random placements, instead of a sample of them
+	if s.input.IsSet(conf.Seed) { // a given seed selects one of Kafka's random placements, instead of a sample of them
 		plain.Seed, plain.Seeds = int64(s.seed), 1
 	}
 	return plain
@@ -144,7 +144,7 @@ func (s *Scenario) continued(site *usage.Site, axis usage.Axis, indexes []int) (
 
 // topic describes the topic for the placement. profiles has the index of each partition's profile.
 func (s *Scenario) topic(profiles []int) usage.Topic {
-	t := usage.Topic{Name: cmp.Or(s.site().Name, s.input.Get("topic.name")), Replication: int(s.replicas), Profiles: profiles}
+	t := usage.Topic{Name: cmp.Or(s.site().Name, s.input.Text(conf.TopicName)), Replication: int(s.replicas), Profiles: profiles}
 	if s.input.HasThroughput() {
 		// An example throughput is left out. The simulated partition is the hottest, so its rate is scaled to the average one, and
 		// then to the topic.

@@ -80,7 +80,7 @@ func (r *resolver) overriddenRetention(s slot, text string) bool {
 		return false
 	}
 	n, err := s.number(text)
-	return err == nil && n == 0 && slices.ContainsFunc(synonyms[:s.synonym], func(other Synonym) bool { return r.in.IsSet(other.Key) })
+	return err == nil && n == 0 && slices.ContainsFunc(synonyms[:s.synonym], func(other Synonym) bool { return r.in.IsSetByName(other.Key) })
 }
 
 // every selects all settings for [newResolver].
@@ -93,7 +93,7 @@ func ofLog(row *Setting) bool {
 
 // alterable reports whether a scheduled change can set a key.
 func alterable(key string) bool {
-	return slices.Contains(logKeys[:], key) || key == "internal.segment.bytes" || key == "remote.log.delete.on.disable"
+	return slices.Contains(logKeys[:], conf.IDOf(key)) || key == "internal.segment.bytes" || key == "remote.log.delete.on.disable"
 }
 
 // unknownIn is the error that a version does not have the setting.
@@ -125,8 +125,8 @@ func (r *resolver) addProblem(key, value string, err *units.FieldError, otherwis
 }
 
 // addTo records a problem under the key that supplies a setting's value: the topic's own, or its broker synonym.
-func (r *resolver) addTo(key string, err *units.FieldError) {
-	from, text := r.source(key)
+func (r *resolver) addTo(key conf.ID, err *units.FieldError) {
+	from, text := r.source(key.String())
 	r.add(from, text, err)
 }
 
@@ -220,7 +220,7 @@ func (r *resolver) settleOne(p problem, trials *int) {
 // onlyExampleRefuses reports whether a value is valid, except at the example throughput that nobody specified.
 func (r *resolver) onlyExampleRefuses(key, text string) bool {
 	quiet := *r
-	_ = quiet.in.Set("produce", "1B/s")
+	quiet.in.PutText(conf.Produce, "1B/s")
 	return !r.in.HasThroughput() && quiet.tried(key, text) == nil
 }
 
@@ -284,19 +284,19 @@ func (r *resolver) sourceSlot(key string) (from int, text string) {
 }
 
 // given reports whether a setting or one of its broker synonyms is set.
-func (r *resolver) given(key string) bool {
-	from, _ := r.source(key)
+func (r *resolver) given(key conf.ID) bool {
+	from, _ := r.source(key.String())
 	_, ok := r.in.Given(from)
 	return ok
 }
 
 // sound reports whether no problem has been found in the given settings.
-func (r *resolver) sound(keys ...string) bool {
+func (r *resolver) sound(keys ...conf.ID) bool {
 	if len(r.problems) == 0 {
 		return true
 	}
 	for _, key := range keys {
-		from, _ := r.source(key)
+		from, _ := r.source(key.String())
 		if slices.ContainsFunc(r.problems, func(p problem) bool { return p.slot == slotOf[from] }) {
 			return false
 		}
@@ -312,17 +312,17 @@ func (r *resolver) soundGroups(groups ...Group) bool {
 }
 
 // usable returns a setting's effective text and its slot. An invalid text is replaced by the default.
-func (r *resolver) usable(key string) (slot, string) {
-	i, text := r.sourceSlot(key)
+func (r *resolver) usable(key conf.ID) (slot, string) {
+	i, text := r.sourceSlot(key.String())
 	if slices.Contains(r.wrong, i) {
-		i = slotOf[key]
+		i = slotOf[key.String()]
 		text = settings[slots[i].row].In(r.version).Default
 	}
 	return slots[i], text
 }
 
 // number is the value of a row that is one number.
-func (r *resolver) number(key string) int64 {
+func (r *resolver) number(key conf.ID) int64 {
 	return validNumber(r.usable(key))
 }
 
@@ -353,7 +353,7 @@ var parsedDefaults = sync.OnceValue(func() []parsedDefault {
 	return all
 })
 
-func (r *resolver) flag(key string) bool {
+func (r *resolver) flag(key conf.ID) bool {
 	_, text := r.usable(key)
 	b, _ := parseFlag(text)
 	return b
@@ -366,12 +366,12 @@ type wordValue interface {
 }
 
 func (r *resolver) word[T wordValue](k conf.Key[T]) T {
-	s, text := r.usable(k.String())
+	s, text := r.usable(k)
 	w, _ := settings[s.row].word(text)
 	return T(w)
 }
 
-func (r *resolver) rate(key string) units.Rate {
+func (r *resolver) rate(key conf.ID) units.Rate {
 	s, text := r.usable(key)
 	if text == settings[s.row].Default {
 		return parsedDefaults()[s.row].rate
@@ -381,12 +381,12 @@ func (r *resolver) rate(key string) units.Rate {
 }
 
 // logKeys are the topic's settings that a [LogConfig] holds.
-var logKeys = [...]string{
-	"segment.bytes", "segment.ms", "segment.jitter.ms", "segment.index.bytes", "index.interval.bytes", "retention.bytes",
-	"retention.ms", "local.retention.bytes", "local.retention.ms", "file.delete.delay.ms", "max.message.bytes",
-	"message.timestamp.before.max.ms", "message.timestamp.after.max.ms", "max.compaction.lag.ms", "message.timestamp.type",
-	"preallocate", "cleanup.policy", "remote.storage.enable", "remote.log.copy.disable", "remote.copy.lag.ms",
-	"remote.copy.lag.bytes", "min.compaction.lag.ms", "delete.retention.ms", "min.cleanable.dirty.ratio",
+var logKeys = [...]conf.ID{
+	conf.SegmentBytes, conf.SegmentMs, conf.SegmentJitterMs, conf.SegmentIndexBytes, conf.IndexIntervalBytes, conf.RetentionBytes,
+	conf.RetentionMs, conf.LocalRetentionBytes, conf.LocalRetentionMs, conf.FileDeleteDelayMs, conf.MaxMessageBytes,
+	conf.MessageTimestampBeforeMaxMs, conf.MessageTimestampAfterMaxMs, conf.MaxCompactionLagMs, conf.MessageTimestampType,
+	conf.Preallocate, conf.CleanupPolicy, conf.RemoteStorageEnable, conf.RemoteLogCopyDisable, conf.RemoteCopyLagMs,
+	conf.RemoteCopyLagBytes, conf.MinCompactionLagMs, conf.DeleteRetentionMs, conf.MinCleanableDirtyRatio,
 }
 
 // log returns the log's configuration. It converts each setting from the user's notation, such as 7d, to Kafka's, which
@@ -412,7 +412,7 @@ func (r *resolver) log() sim.LogConfig {
 		case row.Kind == KindWords: // the same for each word of cleanup.policy
 			text = row.list(text)
 		}
-		if _, err := c.Set(key, text); err != nil {
+		if _, err := c.Set(key.String(), text); err != nil {
 			r.addTo(key, bad(text, err.Error()))
 		}
 	}
@@ -420,15 +420,15 @@ func (r *resolver) log() sim.LogConfig {
 		c.RetentionBytes = units.Unlimited // Kafka treats any negative retention.bytes as unlimited, and LogConfig has one value for that
 	}
 	// internal.segment.bytes overrides segment.bytes. It has no default, so an absent or invalid value would give segments of 0 bytes.
-	if r.given("internal.segment.bytes") && r.sound("internal.segment.bytes") {
-		c.SegmentBytes = units.Bytes(r.number("internal.segment.bytes"))
+	if r.given(conf.InternalSegmentBytes) && r.sound(conf.InternalSegmentBytes) {
+		c.SegmentBytes = units.Bytes(r.number(conf.InternalSegmentBytes))
 	}
 	if r.version < units.V4_0 {
 		// message.timestamp.difference.max.ms was removed in 4.0. Until then, it applies in place of
 		// message.timestamp.before.max.ms and message.timestamp.after.max.ms where they have their default, Never.
 		//
 		// Kafka: LogConfig.getMessageTimestampBeforeMaxMs of 3.6 to 3.9.
-		difference := units.Millis(r.number("message.timestamp.difference.max.ms"))
+		difference := units.Millis(r.number(conf.MessageTimestampDifferenceMaxMs))
 		if c.TimestampBeforeMax == units.Never {
 			c.TimestampBeforeMax = difference
 		}
@@ -455,10 +455,10 @@ func (s *Setting) list(text string) string {
 // broker is the broker's configuration.
 func (r *resolver) broker() sim.BrokerConfig {
 	b := sim.BrokerConfig{
-		RetentionCheckInterval:  units.Millis(r.number("log.retention.check.interval.ms")),
-		InitialTaskDelay:        units.Millis(r.number("log.initial.task.delay.ms")),
-		ProducerExpiration:      units.Millis(r.number("producer.id.expiration.ms")),
-		ProducerExpirationCheck: units.Millis(r.number("producer.id.expiration.check.interval.ms")),
+		RetentionCheckInterval:  units.Millis(r.number(conf.LogRetentionCheckIntervalMs)),
+		InitialTaskDelay:        units.Millis(r.number(conf.LogInitialTaskDelayMs)),
+		ProducerExpiration:      units.Millis(r.number(conf.ProducerIDExpirationMs)),
+		ProducerExpirationCheck: units.Millis(r.number(conf.ProducerIDExpirationCheckIntervalMs)),
 		SegmentDeleteDelay:      units.Minute,
 	}
 	// A deleted topic's directory is removed after the broker's delay, whatever the topic's file.delete.delay.ms is.
@@ -507,26 +507,26 @@ func (r *resolver) notFollowed(s *Scenario) []NotFollowed {
 
 // whyUnused returns a clause that explains why the other settings leave a key without its expected effect, or "".
 func (s *Scenario) whyUnused(key string) string {
-	switch key {
-	case "local.retention.ms", "local.retention.bytes", "remote.log.copy.disable", "remote.copy.lag.ms", "remote.copy.lag.bytes":
+	switch conf.IDOf(key) {
+	case conf.LocalRetentionMs, conf.LocalRetentionBytes, conf.RemoteLogCopyDisable, conf.RemoteCopyLagMs, conf.RemoteCopyLagBytes:
 		if !s.tieredEver() {
 			return "it has no effect without remote.storage.enable=true"
 		}
-	case "remote.upload.rate", "remote.upload.latency", "remote.log.manager.copy.max.bytes.per.second":
+	case conf.RemoteUploadRate, conf.RemoteUploadLatency, conf.RemoteLogManagerCopyMaxBytesPerSecond:
 		if s.remote == nil && s.tieredEver() {
 			return "it has no effect, because the steps copied-to and copy-every replace the simulated uploads"
 		}
-	case "topic.peak":
+	case conf.TopicPeak:
 		// peakTime stays 0 if the peak is not above the throughput of the other hours. With a throughput of 0, the advice to lower it
 		// could not be followed.
 		if s.work.peakTime == 0 && !s.work.rate.Zero() {
 			return "it has no effect unless topic.produce is set to a lower throughput for the other hours"
 		}
-	case "topic.keys", "record.keys", "record.keys.distribution":
+	case conf.TopicKeys, conf.RecordKeys, conf.RecordKeysDistribution:
 		if !s.cleaner.used {
 			return "it has no effect unless cleanup.policy includes compact"
 		}
-	case "compression.ratio":
+	case conf.CompressionRatio:
 		// The ratio changes the disk usage if the throughput counts records. It also does on a compacted topic with a key count, whose
 		// size is the keys times the compressed record. Without traffic, the note about "a throughput in bytes" would be untrue.
 		compressed, plain := s.work.batching.ratio.Terms()

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/sim"
@@ -17,11 +18,11 @@ const whyOneLeader = "uploads and deletions by one leader are simulated, but lea
 // [Input.MarkUnknown]), if Kafka would reject the topic with the default. It is the lowest value that Kafka accepts.
 func (in Input) impliedRetention(key string) (text string, ok bool) {
 	measure, isRetention := strings.CutPrefix(key, "retention.")
-	if !isRetention || !slices.ContainsFunc(in.hidden, func(p Pair) bool { return p.Key == key }) || in.IsSet(key) {
+	if !isRetention || !slices.ContainsFunc(in.hidden, func(p Pair) bool { return p.Key == key }) || in.IsSetByName(key) {
 		return "", false // only a retention that is marked as unknown, and still unset, is implied
 	}
-	tiered, _ := parseFlag(in.Get("remote.storage.enable"))
-	copyDisabled, _ := parseFlag(in.Get("remote.log.copy.disable"))
+	tiered, _ := parseFlag(in.Text(conf.RemoteStorageEnable))
+	copyDisabled, _ := parseFlag(in.Text(conf.RemoteLogCopyDisable))
 	row := &settings[slotRow(key)]
 	standard, _ := slots[slotOf[key]].number(row.Default)
 	local, err := slots[slotOf["local."+key]].number(in.Get("local." + key))
@@ -62,21 +63,21 @@ func (r *resolver) remoteHalf(s *Scenario) {
 		r.inStep(needRemote[0], bad("", "requires tiered storage").WithHint("set remote.storage.enable=true"))
 	}
 	// The upload rate is checked only for a tiered log, because no other uses it.
-	rate := r.rate("remote.upload.rate")
+	rate := r.rate(conf.RemoteUploadRate)
 	if tiered && rate.Records() {
-		r.addTo("remote.upload.rate", bad("", "is in records, but uploads are measured in bytes").WithHint("specify bytes, such as 100MiB/s"))
+		r.addTo(conf.RemoteUploadRate, bad("", "is in records, but uploads are measured in bytes").WithHint("specify bytes, such as 100MiB/s"))
 	}
 	if tiered && rate.Zero() {
-		r.addTo("remote.upload.rate", bad("", "is zero, so no segment is ever uploaded").
+		r.addTo(conf.RemoteUploadRate, bad("", "is zero, so no segment is ever uploaded").
 			WithHint("specify a rate; for an outage, use steps such as 1h remote-down 2h"))
 	}
 	if !tiered || byHand {
 		return
 	}
 	s.remote = &sim.RemoteConfig{
-		TaskInterval: units.Millis(r.number("remote.log.manager.task.interval.ms")), Upload: rate,
-		UploadLatency: units.Millis(r.number("remote.upload.latency")), DeleteLatency: units.Millis(r.number("remote.delete.latency")),
-		CopyQuota: units.Bytes(r.number("remote.log.manager.copy.max.bytes.per.second")),
+		TaskInterval: units.Millis(r.number(conf.RemoteLogManagerTaskIntervalMs)), Upload: rate,
+		UploadLatency: units.Millis(r.number(conf.RemoteUploadLatency)), DeleteLatency: units.Millis(r.number(conf.RemoteDeleteLatency)),
+		CopyQuota: units.Bytes(r.number(conf.RemoteLogManagerCopyMaxBytesPerSecond)),
 	}
 }
 

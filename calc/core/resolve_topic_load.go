@@ -3,6 +3,7 @@ package core
 import (
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
@@ -17,7 +18,7 @@ func (in Input) keysPerPartition() (text string, ok bool) {
 		return "", false
 	}
 	keys, keysErr := parseCount(total)
-	partitions, partitionsErr := parseCount(in.Get("partitions"))
+	partitions, partitionsErr := parseCount(in.Text(conf.Partitions))
 	if keysErr != nil || partitionsErr != nil {
 		return "", false
 	}
@@ -29,14 +30,14 @@ func (in Input) keysPerPartition() (text string, ok bool) {
 
 // keys returns the number of distinct keys in one partition, or 0 if it is not set.
 func (r *resolver) keys() int64 {
-	if !r.given("topic.keys") {
-		return r.number("record.keys")
+	if !r.given(conf.TopicKeys) {
+		return r.number(conf.RecordKeys)
 	}
-	if r.given("record.keys") {
-		r.addTo("topic.keys", bad("", "cannot be combined with record.keys").
+	if r.given(conf.RecordKeys) {
+		r.addTo(conf.TopicKeys, bad("", "cannot be combined with record.keys").
 			WithHint("remove one of them: topic.keys is per topic, and record.keys is per partition"))
 	}
-	if !r.sound("topic.keys") {
+	if !r.sound(conf.TopicKeys) {
 		return 0 // topic.keys is invalid, and has its error already
 	}
 	text, _ := r.in.keysPerPartition()
@@ -50,12 +51,12 @@ const maxPeakFactor = 1_000_000
 // dailyPeak turns topic.peak into a daily pattern, so that it grows with the throughput. The peak starts each day, so the peaks
 // of all topics coincide. A peak that is not above the throughput has no effect.
 func (r *resolver) dailyPeak(s *Scenario, w *workload) {
-	peak := r.rate("topic.peak").Scaled(s.hottest.num, s.hottest.den*s.partitions) // of the simulated partition
+	peak := r.rate(conf.TopicPeak).Scaled(s.hottest.num, s.hottest.den*s.partitions) // of the simulated partition
 	if peak.Zero() || !r.in.HasThroughput() {
 		return // there is no peak, or only an example throughput to compare it with
 	}
 	if uneven(w.daily) || w.daily[0] != wholeWeight { // produce.daily is not its default, a constant 100 %
-		r.addTo("topic.peak", bad("", "cannot be combined with produce.daily, which also describes the day").WithHint("remove one of them"))
+		r.addTo(conf.TopicPeak, bad("", "cannot be combined with produce.daily, which also describes the day").WithHint("remove one of them"))
 		return
 	}
 	// The peak is compared with the throughput and added to bursts, so it is converted to their unit: bytes or records. If there is
@@ -70,7 +71,7 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 		w.rate = peak
 		w.daily = []int64{wholeWeight, 0}
 	case peak.Above(w.rate.Scaled(maxPeakFactor, 1)):
-		r.addTo("topic.peak", bad("", "is more than a million times the throughput").WithHint("check both units, or set topic.produce=0"))
+		r.addTo(conf.TopicPeak, bad("", "is more than a million times the throughput").WithHint("check both units, or set topic.produce=0"))
 		return
 	case peak.Above(w.rate):
 		// A peak of 30 MB/s on a throughput of 10 MB/s gives 300 % and 100 %.
@@ -79,8 +80,8 @@ func (r *resolver) dailyPeak(s *Scenario, w *workload) {
 	default:
 		return // the peak is not above the throughput
 	}
-	w.peakTime = units.Millis(r.number("topic.peak.hours"))
-	if r.flag("topic.peak.included") {
+	w.peakTime = units.Millis(r.number(conf.TopicPeakHours))
+	if r.flag(conf.TopicPeakIncluded) {
 		// The throughput is the average of the whole day, so the other hours are below it.
 		w.daily[1] = usage.OffPeak(w.daily[1], w.daily[0], w.peakTime)
 	}

@@ -17,34 +17,34 @@ import (
 // workload resolves the traffic of the simulated partition: its throughput over time, its records and their batches.
 func (r *resolver) workload(s *Scenario) *workload {
 	w := &workload{
-		until: s.horizon, start: units.Millis(r.number("produce.start")), stop: units.Millis(r.number("produce.stop")),
-		rate: r.averageRate(s), growth: r.number("produce.growth"),
-		burst: r.rate("burst.rate"), every: units.Millis(r.number("burst.every")), lasts: units.Millis(r.number("burst.for")),
-		first: units.Millis(r.number("burst.start")), perCall: 1, idempotent: r.flag("enable.idempotence"),
+		until: s.horizon, start: units.Millis(r.number(conf.ProduceStart)), stop: units.Millis(r.number(conf.ProduceStop)),
+		rate: r.averageRate(s), growth: r.number(conf.ProduceGrowth),
+		burst: r.rate(conf.BurstRate), every: units.Millis(r.number(conf.BurstEvery)), lasts: units.Millis(r.number(conf.BurstFor)),
+		first: units.Millis(r.number(conf.BurstStart)), perCall: 1, idempotent: r.flag(conf.EnableIdempotence),
 		follower: r.word(conf.Role) == conf.Follower,
 	}
 	// usable replaces an invalid text, which has its error already, by the default. So these parsers cannot fail.
-	_, text := r.usable("produce.daily")
+	_, text := r.usable(conf.ProduceDaily)
 	w.daily, _ = parseWeights(text, false)
-	_, text = r.usable("produce.weekly")
+	_, text = r.usable(conf.ProduceWeekly)
 	w.weekly, _ = parseWeights(text, true)
-	_, text = r.usable("produce.series")
+	_, text = r.usable(conf.ProduceSeries)
 	w.setSeries(partitionSeries(text, s.partitions))
-	_, text = r.usable(usage.LoadKey)
+	_, text = r.usable(conf.IDOf(usage.LoadKey))
 	if w.load = usage.ParseLoad(text); len(w.series) == 0 { // a series does not grow
 		w.load, w.rate = w.load.BeforeGrowth(w.rate, usage.Growth(w.growth))
 	}
-	_, text = r.usable("record.headers")
+	_, text = r.usable(conf.RecordHeaders)
 	headers, _ := parseHeaders(text)
-	_, text = r.usable("compression.ratio")
+	_, text = r.usable(conf.CompressionRatio)
 	ratio, _ := parseRatio(text)
 	w.batching = batching{
-		shape: sim.RecordShape{Key: units.Bytes(r.number("record.key")), Value: units.Bytes(r.number("record.value")), Headers: headers},
-		ratio: ratio, fixed: r.number("batch.records"), batchSize: units.Bytes(r.number("batch.size")),
-		linger: units.Millis(r.number("linger.ms")), producers: r.number("producers"),
-		tombstones: r.number("record.tombstones"), poisson: r.word(conf.ProducerArrivals) == conf.PoissonArrivals, transaction: units.Millis(r.number("transaction.interval.ms")),
+		shape: sim.RecordShape{Key: units.Bytes(r.number(conf.RecordKey)), Value: units.Bytes(r.number(conf.RecordValue)), Headers: headers},
+		ratio: ratio, fixed: r.number(conf.BatchRecords), batchSize: units.Bytes(r.number(conf.BatchSize)),
+		linger: units.Millis(r.number(conf.LingerMs)), producers: r.number(conf.Producers),
+		tombstones: r.number(conf.RecordTombstones), poisson: r.word(conf.ProducerArrivals) == conf.PoissonArrivals, transaction: units.Millis(r.number(conf.TransactionIntervalMs)),
 	}
-	_, text = r.usable("skew")
+	_, text = r.usable(conf.Skew)
 	skew, _ := parseSkew(text)
 	if w.batching.shape.Key == sim.Null && !s.log.Compact && s.shares == nil && skew.Keys == nil {
 		// Records without a key go to one partition at a time, so batches fill at the throughput of the whole topic. A
@@ -54,18 +54,18 @@ func (r *resolver) workload(s *Scenario) *workload {
 	if w.batching.transaction > 0 {
 		// Transactions require idempotence. Only an explicit false is an error, because false is also the default before Kafka
 		// 3.0.
-		if r.given("enable.idempotence") && !w.idempotent {
-			r.addTo("enable.idempotence", bad("", "cannot be false for a producer with transactions (ConfigException)").
+		if r.given(conf.EnableIdempotence) && !w.idempotent {
+			r.addTo(conf.EnableIdempotence, bad("", "cannot be false for a producer with transactions (ConfigException)").
 				WithHint("set enable.idempotence=true, or transaction.interval.ms=0").WithNearest("true"))
 		}
 		w.idempotent = true
 	}
 	w.scale(s.hottest) // with a skew, the hottest partition is simulated
 	w.stamp = r.timestamp(s)
-	if n := r.number("fetch.batches"); w.follower {
+	if n := r.number(conf.FetchBatches); w.follower {
 		w.perCall = n // a follower appends all batches of a fetch in one call
 	} else if n > 1 { // 1 is the default, and is true of a leader too
-		r.addTo("fetch.batches", bad("", "applies only to a follower, since a leader appends one batch at a time").WithHint("set role=follower, or use 1").WithNearest("1"))
+		r.addTo(conf.FetchBatches, bad("", "applies only to a follower, since a leader appends one batch at a time").WithHint("set role=follower, or use 1").WithNearest("1"))
 	}
 	r.checkTraffic(w)
 	if !r.soundGroups(Traffic, Records) {
@@ -81,14 +81,14 @@ func (r *resolver) workload(s *Scenario) *workload {
 
 // averageRate is the throughput of the average partition.
 func (r *resolver) averageRate(s *Scenario) units.Rate {
-	if !r.given("topic.produce") {
-		return r.rate("produce")
+	if !r.given(conf.TopicProduce) {
+		return r.rate(conf.Produce)
 	}
-	if r.given("produce") {
-		r.addTo("topic.produce", bad("", "cannot be combined with produce").
+	if r.given(conf.Produce) {
+		r.addTo(conf.TopicProduce, bad("", "cannot be combined with produce").
 			WithHint("remove one of them: topic.produce is per topic, and produce is per partition"))
 	}
-	return r.rate("topic.produce").Scaled(1, s.partitions)
+	return r.rate(conf.TopicProduce).Scaled(1, s.partitions)
 }
 
 // kind returns a non-zero rate of the producers, if there is one. It shows whether the traffic counts bytes or records.
@@ -104,11 +104,11 @@ func (w *workload) kind() units.Rate {
 
 // timestamp resolves how the producers set the timestamps of their records.
 func (r *resolver) timestamp(s *Scenario) sim.Timestamp {
-	shift := units.Millis(r.number("timestamp.shift"))
+	shift := units.Millis(r.number(conf.TimestampShift))
 	switch r.word(conf.Timestamps) {
 	case conf.NoTimestamps:
 		if shift != 0 {
-			r.addTo("timestamp.shift", bad("", "cannot be combined with timestamps=none").WithHint("remove one of them"))
+			r.addTo(conf.TimestampShift, bad("", "cannot be combined with timestamps=none").WithHint("remove one of them"))
 		}
 		return sim.Timestamp{Kind: sim.AbsentTimestamp}
 	case conf.FixedTimestamps:
@@ -120,18 +120,18 @@ func (r *resolver) timestamp(s *Scenario) sim.Timestamp {
 // checkTraffic reports traffic settings that contradict each other, or that together exceed a limit.
 func (r *resolver) checkTraffic(w *workload) {
 	kind := w.rate // shows whether the traffic counts bytes or records
-	from := "produce"
+	var from conf.ID = conf.Produce
 	if len(w.series) > 0 {
-		kind, from = seriesKind(w.series), "produce.series"
+		kind, from = seriesKind(w.series), conf.ProduceSeries
 		// A series replaces all of these. One that merely repeats its default is no contradiction.
 		for _, key := range keyset.ConflictsWithSeries {
 			if text, ok := r.in.Given(key); ok && text != settings[slotRow(key)].Default && !slots[slotOf[key]].isDefault(text, r.version) {
-				r.addTo(key, bad("", "cannot be combined with produce.series, which sets the throughput").WithHint("remove one of them"))
+				r.addTo(conf.IDOf(key), bad("", "cannot be combined with produce.series, which sets the throughput").WithHint("remove one of them"))
 			}
 		}
 		for _, p := range w.series {
 			if p.rate.PerSecond() > settings[slotRow("produce")].Max {
-				r.addTo("produce.series", bad("", fmt.Sprintf("contains %s, above the maximum of 1 TiB/s that can be simulated", p.rate)))
+				r.addTo(conf.ProduceSeries, bad("", fmt.Sprintf("contains %s, above the maximum of 1 TiB/s that can be simulated", p.rate)))
 				break
 			}
 		}
@@ -142,41 +142,41 @@ func (r *resolver) checkTraffic(w *workload) {
 		if kind.Records() {
 			want = "records, such as 100 records/s"
 		}
-		r.addTo("burst.rate", bad("", fmt.Sprintf("has a different unit than %s", from)).WithHint("specify it in "+want))
+		r.addTo(conf.BurstRate, bad("", fmt.Sprintf("has a different unit than %s", from)).WithHint("specify it in "+want))
 	}
 	// An invalid setting is replaced by its default. So two settings are compared only if both are sound, or the error would be about a
 	// value that the user did not enter.
-	if w.stop != units.Never && w.stop <= w.start && r.sound("produce.start", "produce.stop") {
-		r.addTo("produce.stop", bad("", fmt.Sprintf("is not after produce.start=%s", w.start.Text())).WithHint("use a later time, or never").WithNearest("never"))
+	if w.stop != units.Never && w.stop <= w.start && r.sound(conf.ProduceStart, conf.ProduceStop) {
+		r.addTo(conf.ProduceStop, bad("", fmt.Sprintf("is not after produce.start=%s", w.start.Text())).WithHint("use a later time, or never").WithNearest("never"))
 	}
-	if w.lasts > w.every && !w.burst.Zero() && r.sound("burst.for", "burst.every") { // without a burst rate, neither time is used
-		r.addTo("burst.for", bad("", fmt.Sprintf("is longer than burst.every=%s", w.every.Text())).
+	if w.lasts > w.every && !w.burst.Zero() && r.sound(conf.BurstFor, conf.BurstEvery) { // without a burst rate, neither time is used
+		r.addTo(conf.BurstFor, bad("", fmt.Sprintf("is longer than burst.every=%s", w.every.Text())).
 			WithHint("set burst.every to the time from one burst to the next, such as burst.every=1y"))
 	}
-	if r.number("backlog") > 0 && r.rate("backlog.rate").Zero() {
-		r.addTo("backlog.rate", bad("", "is zero, so the backlog is never written").WithHint("specify a rate, such as 100MiB/s"))
+	if r.number(conf.Backlog) > 0 && r.rate(conf.BacklogRate).Zero() {
+		r.addTo(conf.BacklogRate, bad("", "is zero, so the backlog is never written").WithHint("specify a rate, such as 100MiB/s"))
 	}
 	if b := &w.batching; !b.within(maxBatch) { // even the smallest batch overflows its 32-bit length field
 		key := b.blamed(maxBatch)
 		e := bad("", "makes a batch larger than Kafka's maximum of 2147483647 bytes").
 			WithHint("use smaller records, or fewer per batch")
-		r.addTo(key, e.WithNearest(b.fitting(key, maxBatch)))
+		r.addTo(key, e.WithNearest(b.fitting(key.String(), maxBatch)))
 	}
 	// produce is within its maximum at the start, but growth compounds until the end of the simulation. A constant or shrinking
 	// throughput needs no second check.
-	if w.growth > 0 && r.sound("produce.growth") {
+	if w.growth > 0 && r.sound(conf.ProduceGrowth) {
 		most := settings[slotRow("produce")].Max
 		if w.peak().PerSecond() > most {
 			e := bad("", fmt.Sprintf("raises the throughput above the maximum of 1 TiB/s within horizon=%s", w.until.Text()))
 			e.HorizonTooLong = true // lets callers retry with a shorter horizon
-			r.addTo("produce.growth", e.WithHint("use less growth, or a shorter horizon"))
+			r.addTo(conf.ProduceGrowth, e.WithHint("use less growth, or a shorter horizon"))
 		}
 	}
 }
 
 // fillBacklog divides the backlog into append calls, and calculates their interval and the time at which they end.
 func (r *resolver) fillBacklog(w *workload) {
-	size, rate := r.number("backlog"), r.rate("backlog.rate")
+	size, rate := r.number(conf.Backlog), r.rate(conf.BacklogRate)
 	if size == 0 {
 		return
 	}
@@ -193,7 +193,7 @@ func (r *resolver) fillBacklog(w *workload) {
 	g := intmath.GCD(took, amount)
 	b.num, b.den = intmath.MulDiv(took/g, int64(per), 1), amount/g
 	b.end = units.Millis(intmath.MulDivUp(b.calls, b.num, b.den))
-	b.age = units.Millis(r.number("backlog.age"))
+	b.age = units.Millis(r.number(conf.BacklogAge))
 	b.stored = !rate.Records() && rate.PerSecond() >= storedRate
 }
 
@@ -226,7 +226,7 @@ func topicKey(key string) *units.FieldError {
 func (r *resolver) steps(s *Scenario) []sim.Step {
 	texts := r.stepTexts()
 	var steps []sim.Step
-	period := units.Millis(r.number("remote.log.manager.task.interval.ms"))
+	period := units.Millis(r.number(conf.RemoteLogManagerTaskIntervalMs))
 	tiered := s.log.TieredCopy() // whether segments are uploaded at the current step
 	if tiered {
 		steps = append(steps, sim.Step{At: 0, Do: sim.CopyEvery{Period: period}})
@@ -301,5 +301,5 @@ func (r *resolver) inStep(t stepText, err *units.FieldError) {
 	if _, all := r.source("steps"); strings.TrimSpace(all) != t.text { // with several steps, the error quotes the one that it is about
 		what = textfmt.Shown(t.text) + ": " + what
 	}
-	r.addTo("steps", bad("", what).WithHint(err.WayOut()))
+	r.addTo(conf.Steps, bad("", what).WithHint(err.WayOut()))
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -65,14 +66,14 @@ func NewScenario(in Input) (Scenario, error) {
 // scenarioUntil resolves all settings for one horizon. The result is usable only if there are no problems.
 func (r *resolver) scenarioUntil(horizon units.Millis) Scenario {
 	// The order matters: each part reads the parts of s that are resolved before it.
-	s := Scenario{input: r.in, version: r.version, horizon: horizon, sparseFiles: r.flag("disk.sparse.files")}
-	s.partitions = r.number("partitions")
-	s.replicas = r.number("replication.factor")
-	if disk := units.Bytes(r.number("disk")); disk != maxLong { // maxLong stands for no disk
+	s := Scenario{input: r.in, version: r.version, horizon: horizon, sparseFiles: r.flag(conf.DiskSparseFiles)}
+	s.partitions = r.number(conf.Partitions)
+	s.replicas = r.number(conf.ReplicationFactor)
+	if disk := units.Bytes(r.number(conf.Disk)); disk != maxLong { // maxLong stands for no disk
 		s.disk = disk
 	}
 	s.brokers = r.brokers(&s)
-	s.seed = uint64(r.number("seed"))
+	s.seed = uint64(r.number(conf.Seed))
 	s.log = r.log()
 	s.broker = r.broker()
 	s.cleaner = r.cleaner()
@@ -87,9 +88,9 @@ func (r *resolver) scenarioUntil(horizon units.Millis) Scenario {
 	// checkRefusals finds traffic that Kafka always rejects, and checkEvents a simulation that would take too long. Each runs only if the
 	// settings that it reads are sound (free of problems), so that one mistake gives one error. fetch.batches and role are named because
 	// they decide the size of an append, and checkRefusals needs no other setting of their group, Brokers.
-	if r.soundGroups(Traffic, Records, Segmenting, Timestamps) && r.sound("fetch.batches", "role") {
+	if r.soundGroups(Traffic, Records, Segmenting, Timestamps) && r.sound(conf.FetchBatches, conf.Role) {
 		r.checkRefusals(&s)
-		if r.soundGroups(Brokers, Retaining, Tiering, Compacting) && r.sound("horizon", "steps") {
+		if r.soundGroups(Brokers, Retaining, Tiering, Compacting) && r.sound(conf.Horizon, conf.Steps) {
 			s.events = r.checkEvents(&s)
 			r.checkCopyPeriods(&s)
 		}
@@ -105,12 +106,12 @@ func (r *resolver) scenarioUntil(horizon units.Millis) Scenario {
 
 // brokers returns the given number of brokers, or 0.
 func (r *resolver) brokers(s *Scenario) int64 {
-	if !r.given("brokers") || !r.sound("brokers") {
+	if !r.given(conf.Brokers) || !r.sound(conf.Brokers) {
 		return 0
 	}
-	n := r.number("brokers")
+	n := r.number(conf.Brokers)
 	if n < s.replicas {
-		r.addTo("brokers", badNearest("", fmt.Sprintf("is below replication.factor=%d, so Kafka cannot create the topic", s.replicas),
+		r.addTo(conf.Brokers, badNearest("", fmt.Sprintf("is below replication.factor=%d, so Kafka cannot create the topic", s.replicas),
 			strconv.FormatInt(s.replicas, 10)))
 	}
 	return n

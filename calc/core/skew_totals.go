@@ -3,20 +3,21 @@ package core
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // skew resolves the skew setting. The scenario then simulates the hottest partition.
 func (r *resolver) skew(s *Scenario) {
 	s.hottest = fraction{1, 1}
-	_, text := r.usable("skew")
+	_, text := r.usable(conf.Skew)
 	skew, _ := parseSkew(text)
-	if skew.Even() || !r.sound("partitions") {
+	if skew.Even() || !r.sound(conf.Partitions) {
 		return
 	}
 	shares, sum, err := skew.Shares(int(s.partitions))
 	if err != nil {
-		r.addTo("skew", err.(*units.FieldError))
+		r.addTo(conf.Skew, err.(*units.FieldError))
 		return
 	}
 	// Equal weights are no skew. With the weights 8 1 1, the hottest partition has 8 × 3 / 10 = 2.4 times the average throughput.

@@ -3,6 +3,7 @@ package core
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/sim"
 	"github.com/partsize/partsize/calc/units"
@@ -32,8 +33,8 @@ func ValidateTopic(in Input) error {
 // Kafka: LogConfig.validateTopicLogConfigValues.
 func (r *resolver) validateLog(c *sim.LogConfig) {
 	// An invalid setting is replaced by its default and has its error already, so only sound settings are compared.
-	if lag := r.number("min.compaction.lag.ms"); lag > int64(c.MaxCompactionLagMs) && r.sound("min.compaction.lag.ms", "max.compaction.lag.ms") {
-		r.addTo("min.compaction.lag.ms", badNearest("", "is above max.compaction.lag.ms, which Kafka rejects", c.MaxCompactionLagMs.Text()))
+	if lag := r.number(conf.MinCompactionLagMs); lag > int64(c.MaxCompactionLagMs) && r.sound(conf.MinCompactionLagMs, conf.MaxCompactionLagMs) {
+		r.addTo(conf.MinCompactionLagMs, badNearest("", "is above max.compaction.lag.ms, which Kafka rejects", c.MaxCompactionLagMs.Text()))
 	}
 	if !c.RemoteStorage {
 		return // the other rules are about tiered storage
@@ -43,34 +44,34 @@ func (r *resolver) validateLog(c *sim.LogConfig) {
 	}
 	switch {
 	case c.Compact:
-		r.addTo("remote.storage.enable", bad("", "Kafka does not support tiered storage for compacted topics").
+		r.addTo(conf.RemoteStorageEnable, bad("", "Kafka does not support tiered storage for compacted topics").
 			WithHint("set remote.storage.enable=false; for one of several topics, write NAME:remote.storage.enable=false"))
 	case !c.Delete && r.version < emptyPolicyTieredSince:
-		r.addTo("remote.storage.enable", bad("", "Kafka before 4.2 rejects a tiered topic with an empty cleanup.policy").WithHint("set cleanup.policy=delete"))
-	case r.given("remote.log.storage.system.enable") && !r.flag("remote.log.storage.system.enable"):
+		r.addTo(conf.RemoteStorageEnable, bad("", "Kafka before 4.2 rejects a tiered topic with an empty cleanup.policy").WithHint("set cleanup.policy=delete"))
+	case r.given(conf.RemoteLogStorageSystemEnable) && !r.flag(conf.RemoteLogStorageSystemEnable):
 		// The default is false, but a tiered topic is assumed to run on a broker that supports it, so only an explicit false
 		// counts.
-		r.addTo("remote.storage.enable", bad("", "Kafka rejects a tiered topic on a broker with remote.log.storage.system.enable=false").
+		r.addTo(conf.RemoteStorageEnable, bad("", "Kafka rejects a tiered topic on a broker with remote.log.storage.system.enable=false").
 			WithHint("set remote.log.storage.system.enable=true"))
 	}
 	r.validateLocalRetention(c)
 	if c.RemoteCopyDisable { // without uploads, a shorter local retention would delete records that have no remote copy
-		r.validateCopyDisabled("local.retention.ms", "retention.ms")
-		r.validateCopyDisabled("local.retention.bytes", "retention.bytes")
+		r.validateCopyDisabled(conf.LocalRetentionMs, conf.RetentionMs)
+		r.validateCopyDisabled(conf.LocalRetentionBytes, conf.RetentionBytes)
 	}
-	r.validateCopyLag("remote.copy.lag.ms", "local.retention.ms", "retention.ms")
-	r.validateCopyLag("remote.copy.lag.bytes", "local.retention.bytes", "retention.bytes")
+	r.validateCopyLag(conf.RemoteCopyLagMs, conf.LocalRetentionMs, conf.RetentionMs)
+	r.validateCopyLag(conf.RemoteCopyLagBytes, conf.LocalRetentionBytes, conf.RetentionBytes)
 }
 
 // validateLocalRetention checks that the local retention is not above the total retention.
 //
 // Kafka: LogConfig.validateRemoteStorageRetentionSize, validateRemoteStorageRetentionTime.
 func (r *resolver) validateLocalRetention(c *sim.LogConfig) {
-	check := func(key, totalKey string, local, total int64) {
+	check := func(key, totalKey conf.ID, local, total int64) {
 		if local == sameAsTotal || total < 0 || !r.sound(key, totalKey) {
 			return // no local value exceeds an unlimited total, and an invalid setting has its error already
 		}
-		limit := settings[slotRow(key)].text(total)
+		limit := settings[slotRow(key.String())].text(total)
 		switch {
 		case (local < 0 || local > total) && !r.given(totalKey): // the real total may be a broker default that was not entered
 			r.addTo(key, bad("", fmt.Sprintf("is above the default %s=%s, which Kafka rejects", totalKey, limit)).
@@ -82,14 +83,14 @@ func (r *resolver) validateLocalRetention(c *sim.LogConfig) {
 			r.addTo(key, badNearest("", fmt.Sprintf("is above %s=%s, which Kafka rejects", totalKey, limit), limit))
 		}
 	}
-	check("local.retention.ms", "retention.ms", int64(c.LocalRetentionMs), int64(c.RetentionMs))
-	check("local.retention.bytes", "retention.bytes", int64(c.LocalRetentionBytes), int64(c.RetentionBytes))
+	check(conf.LocalRetentionMs, conf.RetentionMs, int64(c.LocalRetentionMs), int64(c.RetentionMs))
+	check(conf.LocalRetentionBytes, conf.RetentionBytes, int64(c.LocalRetentionBytes), int64(c.RetentionBytes))
 }
 
 // validateCopyDisabled checks that a topic without uploads has no separate local retention.
 //
 // Kafka: LogConfig.validateRetentionConfigsWhenRemoteCopyDisabled.
-func (r *resolver) validateCopyDisabled(key, totalKey string) {
+func (r *resolver) validateCopyDisabled(key, totalKey conf.ID) {
 	if local := r.number(key); local != sameAsTotal && local != r.number(totalKey) && r.sound(key, totalKey) {
 		r.addTo(key, badNearest("", fmt.Sprintf("differs from %s, which Kafka rejects with remote.log.copy.disable=true", totalKey), "-2").
 			WithHint(fmt.Sprintf("set %s=-2 in the same change", key)))
@@ -99,12 +100,12 @@ func (r *resolver) validateCopyDisabled(key, totalKey string) {
 // validateCopyLag checks that segments are uploaded before local retention would delete them.
 //
 // Kafka: LogConfig.validate of 4.4.
-func (r *resolver) validateCopyLag(key, localKey, totalKey string) {
+func (r *resolver) validateCopyLag(key, localKey, totalKey conf.ID) {
 	if r.number(localKey) == sameAsTotal {
 		localKey = totalKey
 	}
 	if lag, local := r.number(key), r.number(localKey); local >= 0 && lag > local && r.sound(key, localKey) {
-		limit := settings[slotRow(key)].text(local)
+		limit := settings[slotRow(key.String())].text(local)
 		r.addTo(key, badNearest("", fmt.Sprintf("is above %s=%s, which Kafka rejects", localKey, limit), limit))
 	}
 }
@@ -114,7 +115,7 @@ func (r *resolver) validateCopyLag(key, localKey, totalKey string) {
 //
 // Kafka: LogConfig.validateBrokerLogConfigValues.
 func (r *resolver) validateBroker() {
-	if !r.flag("remote.log.storage.system.enable") {
+	if !r.flag(conf.RemoteLogStorageSystemEnable) {
 		return
 	}
 	// Without the topic's overrides, the broker defaults apply.
@@ -131,7 +132,7 @@ func (r *resolver) validateBroker() {
 //
 // Kafka: LogConfig.validateTurningOffRemoteStorageWithDelete.
 func (r *resolver) validateChange(before, after *sim.LogConfig) {
-	if !before.RemoteStorage || after.RemoteStorage || r.flag("remote.log.delete.on.disable") {
+	if !before.RemoteStorage || after.RemoteStorage || r.flag(conf.RemoteLogDeleteOnDisable) {
 		return // the change does not turn tiered storage off, or it agrees to the deletion of the remote data
 	}
 	e := bad("", "is rejected by Kafka unless remote.log.delete.on.disable=true").
@@ -139,5 +140,5 @@ func (r *resolver) validateChange(before, after *sim.LogConfig) {
 	if !settings[slotRow("remote.log.delete.on.disable")].Known(r.version) {
 		e = bad("", "is rejected by Kafka before 3.9, which cannot turn tiered storage off").WithHint("remove this change, or set kafka.version=3.9 or later")
 	}
-	r.addTo("remote.storage.enable", e)
+	r.addTo(conf.RemoteStorageEnable, e)
 }

@@ -30,7 +30,7 @@ func (c *Change) splitMetadata() (rest, metadata *Change) {
 	s := c.Settings[i]
 	s.Key, s.Scope = "retention.ms", TopicScope
 	metadata = &Change{Topic: core.MetadataTopicName, Settings: []Setting{s}}
-	if c.before.IsSet(effect.MetadataRetention) && s.Before != "" {
+	if c.before.IsSetByName(effect.MetadataRetention) && s.Before != "" {
 		_ = metadata.before.Set(s.Key, s.Before) // it was valid as the property
 	}
 	return rest, metadata

@@ -129,14 +129,14 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []core.Term) {
 	if v.flat(r, t) {
 		return []core.Term{{Bytes: v.OnlyKeys, Formula: "fixed size with cleanup.policy=compact", Keys: []string{"cleanup.policy"}}}
 	}
-	segment, _ := r.number(t, "segment.bytes")
+	segment, _ := r.number(t, conf.SegmentBytes)
 	key := "segment.bytes"
 	if v.Segment > 0 { // the service has a segment size of its own
 		segment, key = int64(v.Segment), "segment size"
 	}
 	retention := int64(0)
 	if v.Retention {
-		retention, _ = r.number(t, "retention.bytes")
+		retention, _ = r.number(t, conf.RetentionBytes)
 		all = append(all, core.Term{Bytes: units.Bytes(retention), Formula: "retention.bytes = " + SizeText(units.Bytes(retention)), Keys: []string{"retention.bytes"}})
 	}
 	if retention < 0 {
@@ -150,7 +150,7 @@ func (v *Reservation) terms(r *Request, t *Topic) (all []core.Term) {
 		all = append(all, core.Term{Bytes: units.Bytes(intmath.Mul(v.Segments, segment)), Formula: formula, Keys: []string{"segment.bytes"}})
 	}
 	if v.Indexes > 0 {
-		index, _ := r.number(t, "segment.index.bytes")
+		index, _ := r.number(t, conf.SegmentIndexBytes)
 		n := retention/max(segment, 1) + 1 // the segments of the retention size, and the active segment
 		all = append(all, core.Term{Bytes: units.Bytes(intmath.Mul(intmath.Mul(v.Indexes, index), n)),
 			Formula: fmt.Sprintf("%d × segment.index.bytes = %s × %d segments, ⌊retention.bytes ÷ segment.bytes⌋ + 1", v.Indexes, units.Bytes(index).Text(), n),
@@ -280,7 +280,7 @@ func (a *Account) shrink(r *Request, highest int64) []Fix {
 	var others units.Bytes // not Reserved minus those topics, because an unlimited topic saturates that sum
 	most := 0
 	for i, reserved := range a.Topics {
-		if limit, _ := r.number(&r.Topics[i], "retention.bytes"); more(limit, highest) && !reserved.Flat {
+		if limit, _ := r.number(&r.Topics[i], conf.RetentionBytes); more(limit, highest) && !reserved.Flat {
 			shrunk = append(shrunk, &r.Topics[i])
 		} else if others = intmath.Add(others, reserved.Total); reserved.Total > a.Topics[most].Total {
 			most = i
@@ -293,7 +293,7 @@ func (a *Account) shrink(r *Request, highest int64) []Fix {
 		return nil
 	}
 	// Find the largest value with which those topics fit into what the others leave.
-	now, _ := r.number(shrunk[0], "retention.bytes")
+	now, _ := r.number(shrunk[0], conf.RetentionBytes)
 	if now < 0 {
 		now = hugeRetentionBytes
 	}

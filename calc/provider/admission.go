@@ -154,7 +154,7 @@ func (a *Account) waysFor(r *Request, t *Topic, least int64) []Fix {
 		all = append(all, set("partitions", strconv.FormatInt(n, 10)))
 	}
 	room := int64(a.Limit-others) / t.partitions() // per partition
-	now, _ := r.number(t, "retention.bytes")
+	now, _ := r.number(t, conf.RetentionBytes)
 	// Search for the largest retention.bytes that fits. With cleanup.policy=compact alone, no reservation depends on retention.bytes, so
 	// the search finds nothing. The condition skips it for such a topic with a size limit, and does not change the result.
 	compact, del := r.policy(t)

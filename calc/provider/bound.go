@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
@@ -40,7 +41,7 @@ func (r *Request) bound(rule *Rule, t *Topic) *Verdict {
 	n := a.n
 	if r.endless(b.Key, n) {
 		n = noMost // -1 is above any maximum
-		if limit, ok := r.number(t, b.EndlessWith); ok && limit >= 0 {
+		if limit, ok := r.number(t, conf.IDOf(b.EndlessWith)); ok && limit >= 0 {
 			return nil // for example, Event Hubs Premium accepts retention.ms=-1 if retention.bytes is set
 		}
 	}

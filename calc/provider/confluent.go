@@ -29,7 +29,7 @@ var confluentCloud = Service{
 		{ID: "dedicated", Name: "Dedicated"},
 		{ID: "freight", Name: "Freight", Upgrades: []string{"enterprise"}},
 	},
-	Defaults: conf.Edits{{Key: "replication.factor", Value: "3"}, {Key: "segment.bytes", Value: "100MiB"}, {Key: "max.message.bytes", Value: "2097164"}},
+	Defaults: conf.Edits{conf.ReplicationFactor.ToText("3"), conf.SegmentBytes.ToText("100MiB"), conf.MaxMessageBytes.ToText("2097164")},
 	Rules: []Rule{
 		{ID: "replication.factor", Says: "The replication factor is always 3.", Effect: Refused, Error: "PolicyViolationException",
 			Fixed: &Fixed{Key: "replication.factor", Value: "3"}, Source: confluentReplicas,

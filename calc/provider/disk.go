@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/sim"
@@ -139,9 +140,9 @@ func playDisk(r Request, horizon units.Millis, needsSize bool) (*Disk, error) {
 		if err := r.untimed(t); err != nil {
 			return nil, err
 		}
-		segment, _ := r.number(t, "segment.bytes")
+		segment, _ := r.number(t, conf.SegmentBytes)
 		overhead := usage.OverheadOf(t.Config.Given)
-		retention, _ := r.number(t, "retention.ms")
+		retention, _ := r.number(t, conf.RetentionMs)
 		// The simulation treats all partitions of a topic as equal, so a skewed topic counts with its average partition.
 		d.topics = append(d.topics, diskTopic{
 			written: newWritten(t.averagePartition(), stored), name: t.Name, parts: t.partitions(), copies: copies, overhead: overhead, segment: max(segment, 1),
@@ -184,13 +185,13 @@ func (d *Disk) assume(r *Request, plan string) {
 		}
 	}
 	for i := range r.Topics {
-		if _, given := r.Topics[i].Config.Given("segment.bytes"); !given {
+		if given := r.Topics[i].Config.Has(conf.SegmentBytes); !given {
 			d.Assumed = append(d.Assumed, "segment.bytes=1GiB: the source says 1 GB, which may mean 10⁹ bytes (segment.bytes=1GB)")
 			break // the assumption is the same for all topics
 		}
 	}
 	// A user who has set a size limit (any value but -1) would expect it to apply.
-	if slices.ContainsFunc(r.Topics, func(t Topic) bool { n, _ := r.number(&t, "retention.bytes"); return n >= 0 }) {
+	if slices.ContainsFunc(r.Topics, func(t Topic) bool { n, _ := r.number(&t, conf.RetentionBytes); return n >= 0 }) {
 		d.Assumed = append(d.Assumed, "retention.bytes is not applied: the source describes only cleanup by time and by disk usage")
 	}
 	switch {

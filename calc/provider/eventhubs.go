@@ -24,7 +24,7 @@ var eventHubs = Service{
 		{ID: "premium", Name: "Premium", Upgrades: []string{"dedicated"}},
 		{ID: "dedicated", Name: "Dedicated"},
 	},
-	Defaults: conf.Edits{{Key: "retention.ms", Value: "24h"}},
+	Defaults: conf.Edits{conf.RetentionMs.ToText("24h")},
 	Rules: []Rule{
 		{ID: "basic.kafka", Says: "The Basic tier has no Kafka endpoint.", Plans: []string{"basic"}, Effect: Refused,
 			Bound: &Bound{Key: "plan", Least: noLeast, Most: noMost, OneOf: []string{"standard", "premium", "dedicated"}}, Source: hubsFAQ,

@@ -3,6 +3,7 @@ package provider
 import (
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 )
@@ -94,12 +95,12 @@ func (r *Request) amountOf(t *Topic, key string) amount {
 	case core.KindFlag:
 		// A flag needs both forms. A bound compares its word with "false", and a rule on changes compares n, in which true (1) is higher
 		// than false (0).
-		n, _ := r.number(t, key)
+		n, _ := r.number(t, conf.IDOf(key))
 		return amount{n: n, text: strings.ToLower(strings.TrimSpace(text)), given: given, known: true, word: true}
 	case core.KindWord, core.KindWords, core.KindText:
 		return amount{text: strings.ToLower(strings.ReplaceAll(text, " ", "")), given: given, known: true, word: true} // "compact, delete" loses its space
 	}
-	n, known := r.number(t, key)
+	n, known := r.number(t, conf.IDOf(key))
 	return amount{n: n, text: show(row.Kind, n), given: given, known: known, kind: row.Kind}
 }
 

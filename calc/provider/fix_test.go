@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/testsize"
 )
@@ -60,10 +61,10 @@ func checkFixes(t require.TestingT, s *Service, text string) {
 				require.NotEqual(t, "cleanup.policy", p.Target(), context)
 			}
 			_, deletes := fixed.policy(&fixed.Topics[0])
-			for _, key := range []string{"retention.ms", "retention.bytes"} {
+			for _, key := range []conf.ID{conf.RetentionMs, conf.RetentionBytes} {
 				was, _ := r.number(&r.Topics[0], key)
 				if now, _ := fixed.number(&fixed.Topics[0], key); deletes && more(was, now) {
-					require.True(t, f.Loses && strings.HasSuffix(f.Main.Target(), key), context)
+					require.True(t, f.Loses && strings.HasSuffix(f.Main.Target(), key.String()), context)
 				}
 			}
 		}

@@ -38,12 +38,12 @@ var ibmEventStreams = Service{
 	Plans: []Plan{
 		{ID: "enterprise", Name: "Enterprise", Options: conf.Edits{{Key: "throughput", Value: "150"}}},
 		{ID: "standard", Name: "Standard", Upgrades: []string{"enterprise"}},
-		{ID: "lite", Name: "Lite", Defaults: conf.Edits{{Key: "retention.bytes", Value: "100MB"}}, Upgrades: []string{"standard", "enterprise"}},
+		{ID: "lite", Name: "Lite", Defaults: conf.Edits{conf.RetentionBytes.ToText("100MB")}, Upgrades: []string{"standard", "enterprise"}},
 		{ID: "gen2", Name: "Enterprise Gen2"},
 	},
 	Defaults: conf.Edits{
-		{Key: "retention.bytes", Value: "1GiB"}, {Key: "segment.bytes", Value: "512MiB"}, {Key: "segment.index.bytes", Value: "10MiB"},
-		{Key: "retention.ms", Value: "24h"}, {Key: "segment.ms", Value: "7d"}, {Key: "replication.factor", Value: "3"},
+		conf.RetentionBytes.ToText("1GiB"), conf.SegmentBytes.ToText("512MiB"), conf.SegmentIndexBytes.ToText("10MiB"),
+		conf.RetentionMs.ToText("24h"), conf.SegmentMs.ToText("7d"), conf.ReplicationFactor.ToText("3"),
 	},
 	Aliases: []core.Pair{
 		{Key: "log.segment.size", Value: "segment.bytes"}, {Key: "segment.size", Value: "segment.bytes"},

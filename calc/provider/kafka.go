@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
@@ -45,7 +46,7 @@ func (r *Request) rejectedByKafka(t *Topic) *Verdict {
 	// Kafka: LogConfig.validateTurningOffRemoteStorageWithDelete. Fills marks the services on which Kafka's own behaviour applies, such
 	// as self-managed Kafka and Strimzi. Amazon MSK and Aiven have their own rules for this change.
 	if r.service().Fills && r.wasTiered(t) && !r.tiered(t) {
-		if deletes, _ := r.number(t, "remote.log.delete.on.disable"); deletes == 0 {
+		if deletes, _ := r.number(t, conf.RemoteLogDeleteOnDisable); deletes == 0 {
 			return stating("Kafka disables tiered storage only with remote.log.delete.on.disable=true, which deletes the remote data.",
 				"remote.log.copy.disable=true stops uploads and keeps the data.")
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -46,8 +47,8 @@ func (r *Request) ShareRetention() SharedRetention {
 		text, _ := r.setting(t, "retention.ms")
 		own, _ := r.parseNumber(t, "retention.ms")
 		differ = differ || longest.Value != "" && own != most
-		if longest.Value == "" || more(own, most) || own == most && t.Config.IsSet("retention.ms") {
-			longest, most = SharedRetention{Value: text, IsDefault: !t.Config.IsSet("retention.ms")}, own
+		if longest.Value == "" || more(own, most) || own == most && t.Config.IsSet(conf.RetentionMs) {
+			longest, most = SharedRetention{Value: text, IsDefault: !t.Config.IsSet(conf.RetentionMs)}, own
 		}
 	}
 	if differ {
@@ -69,7 +70,7 @@ func (r *Request) ownRetention(t *Topic) int64 {
 
 // boundOfShared is [Request.bound] for the retention time of the instance. Only a topic that asks for a value beyond the bound is blamed.
 func (r *Request) boundOfShared(rule *Rule, t *Topic) *Verdict {
-	if ofInstance, _ := r.number(t, "retention.ms"); ofInstance >= rule.Bound.Least && ofInstance <= rule.Bound.Most {
+	if ofInstance, _ := r.number(t, conf.RetentionMs); ofInstance >= rule.Bound.Least && ofInstance <= rule.Bound.Most {
 		return nil
 	}
 	alone, own := *r, *t
@@ -92,7 +93,7 @@ func (r *Request) cutAlone(t *Topic) *Verdict {
 		return nil // the topic is new, or its retention time is not part of the change
 	}
 	was, own := r.Before.ownRetention(old), r.ownRetention(t)
-	if ofInstance, _ := r.number(t, "retention.ms"); !more(was, own) || own == ofInstance {
+	if ofInstance, _ := r.number(t, conf.RetentionMs); !more(was, own) || own == ofInstance {
 		return nil
 	}
 	v := stating("One topic cannot have a shorter retention.", "A shorter retention for the instance would delete records of the other topics too.")

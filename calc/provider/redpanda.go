@@ -18,7 +18,7 @@ var (
 var redpanda = Service{
 	ID:            "redpanda",
 	Name:          "Redpanda",
-	Defaults:      conf.Edits{{Key: "segment.bytes", Value: "128MiB"}, {Key: "segment.ms", Value: "14d"}},
+	Defaults:      conf.Edits{conf.SegmentBytes.ToText("128MiB"), conf.SegmentMs.ToText("14d")},
 	TopicDefaults: []TopicDefault{{Tiered, "local.retention.ms", "1d"}, {Compacting, "segment.bytes", "256MiB"}},
 	Aliases: []core.Pair{
 		{Key: "redpanda.remote.write", Value: "remote.storage.enable"},
@@ -78,15 +78,15 @@ func (t *Topic) setRedpanda(key, value string) (handled bool, err error) {
 // applyLocalTarget turns the settings of a tiered topic into the closest that Kafka accepts. See [Service.LocalTarget].
 func (r *Request) applyLocalTarget(t *Topic, in *core.Input) {
 	const sameAsTotal = -2 // Kafka rejects a local limit above the total
-	exceedsTotal := func(key string) bool {
+	exceedsTotal := func(key conf.ID) bool {
 		total, _ := r.number(t, key)
-		local, _ := r.number(t, "local."+key)
+		local, _ := r.number(t, conf.IDOf("local."+key.String()))
 		return more(local, total)
 	}
-	if exceedsTotal("retention.ms") {
+	if exceedsTotal(conf.RetentionMs) {
 		in.Put(conf.LocalRetentionMs, sameAsTotal)
 	}
-	if exceedsTotal("retention.bytes") {
+	if exceedsTotal(conf.RetentionBytes) {
 		in.Put(conf.LocalRetentionBytes, sameAsTotal)
 	}
 	// Kafka cannot tier a compacted topic, so the simulation keeps all of it on the disk.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -16,14 +17,14 @@ func (v *Reservation) each(r *Request, t *Topic) units.Bytes {
 	if v.flat(r, t) {
 		return v.OnlyKeys // with cleanup.policy=compact alone, IBM reserves a fixed size
 	}
-	segment, _ := r.number(t, "segment.bytes")
+	segment, _ := r.number(t, conf.SegmentBytes)
 	if v.Segment > 0 { // the service has a segment size of its own
 		segment = int64(v.Segment)
 	}
 	sum := intmath.Mul(v.Segments, segment)
 	retention := int64(0)
 	if v.Retention { // the service reserves the whole retention size in advance
-		retention, _ = r.number(t, "retention.bytes")
+		retention, _ = r.number(t, conf.RetentionBytes)
 		if retention < 0 {
 			return units.Bytes(noMost) // retention.bytes=-1 reserves without limit
 		}
@@ -31,7 +32,7 @@ func (v *Reservation) each(r *Request, t *Topic) units.Bytes {
 	}
 	if v.Indexes > 0 {
 		// Every segment counts with full-size indexes: those of the retention size, and the active one.
-		index, _ := r.number(t, "segment.index.bytes")
+		index, _ := r.number(t, conf.SegmentIndexBytes)
 		sum = intmath.Add(sum, intmath.Mul(intmath.Mul(v.Indexes, index), retention/max(segment, 1)+1))
 	}
 	if v.Copies { // every replica counts; IBM's storage size excludes replicas

@@ -134,10 +134,10 @@ func (r *Request) input(t *Topic) core.Input {
 	// default is for another kind of topic.
 	_, deletes := r.policy(t)
 	apply := func(key string) {
-		if isRetention(key) && !deletes && !in.IsSet("steps") {
+		if isRetention(key) && !deletes && !in.IsSet(conf.Steps) {
 			return // Kafka ignores it, and it would be reported as the user's mistake; a step may enable deletion
 		}
-		if value, ok := r.defaultFor(t, key); ok && !in.IsSet(key) {
+		if value, ok := r.defaultFor(t, key); ok && !in.IsSetByName(key) {
 			_ = in.Set(key, value)
 		}
 	}
@@ -183,14 +183,14 @@ func (r *Request) applyBounds(t *Topic, in *core.Input) {
 		if rule.Effect != Changed && b.Key != "segment.bytes" {
 			continue // other bounds only give a verdict, and do not change what the log does
 		}
-		n, ok := r.number(t, b.Key)
+		n, ok := r.number(t, conf.IDOf(b.Key))
 		allowedBelowMiB := b.Least > 0 && b.Least <= n && n < int64(units.MiB) // a bound without a minimum has a negative Least
 		switch {
 		case !ok:
 		case rule.Effect == Changed && (n < b.Least || n > b.Most):
 			// The service silently uses the nearest allowed value, as Redpanda does for segment.ms.
 			_ = in.Set(b.Key, strconv.FormatInt(min(max(n, b.Least), b.Most), 10))
-		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet("kafka.version"):
+		case b.Key == "segment.bytes" && allowedBelowMiB && !in.IsSet(conf.KafkaVersion):
 			// The latest Kafka has a minimum of 1 MiB (KIP-1030), but IBM Event Streams allows 100 KiB. Kafka 3.9 accepts that.
 			// A version that the user has specified stays.
 			in.PutText(conf.KafkaVersion, "3.9")
@@ -206,23 +206,23 @@ type memo struct {
 }
 
 type parsedSetting struct {
-	key string
+	key conf.ID
 	n   int64
 	ok  bool
 }
 
 // number returns a topic setting as a number. Unlimited is −1, and a local limit of −2 resolves to the total limit. ok
 // is false if the value is not a number.
-func (r *Request) number(t *Topic, key string) (n int64, ok bool) {
+func (r *Request) number(t *Topic, key conf.ID) (n int64, ok bool) {
 	if t.memo == nil {
-		return r.parseNumber(t, key)
+		return r.parseNumber(t, key.String())
 	}
 	for _, p := range t.memo.numbers {
 		if p.key == key {
 			return p.n, p.ok
 		}
 	}
-	n, ok = r.parseNumber(t, key)
+	n, ok = r.parseNumber(t, key.String())
 	t.memo.numbers = append(t.memo.numbers, parsedSetting{key, n, ok})
 	return n, ok
 }
@@ -248,7 +248,7 @@ func (r *Request) parseNumber(t *Topic, key string) (n int64, ok bool) {
 	}
 	// In local.retention.ms and local.retention.bytes, Kafka's default of -2 means the value of retention.ms or retention.bytes.
 	if whole, local := strings.CutPrefix(key, "local."); local && n == -2 && err == nil {
-		return r.number(t, whole)
+		return r.number(t, conf.IDOf(whole))
 	}
 	return n, err == nil
 }
@@ -300,7 +300,7 @@ func (r *Request) policy(t *Topic) (compact, del bool) {
 
 // tiered reports whether the topic uses tiered storage.
 func (r *Request) tiered(t *Topic) bool {
-	n, _ := r.number(t, "remote.storage.enable")
+	n, _ := r.number(t, conf.RemoteStorageEnable)
 	return n == 1
 }
 

@@ -3,6 +3,7 @@ package provider
 import (
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/sim"
 )
@@ -11,7 +12,7 @@ import (
 // to all of them.
 func (r *Request) stages(t *Topic) []*Topic {
 	all := []*Topic{t}
-	if !t.Config.IsSet("steps") {
+	if !t.Config.IsSet(conf.Steps) {
 		return all
 	}
 	s, err := core.NewScenario(r.input(t))
@@ -28,7 +29,7 @@ func (r *Request) stages(t *Topic) []*Topic {
 		later.memo = nil // the cache of parsed settings has the first values
 		for key, n := range logLimits(change.Log) {
 			if n != first[key] {
-				_ = later.Set(key, strconv.FormatInt(n, 10)) // the scenario has validated it
+				_ = later.Set(key.String(), strconv.FormatInt(n, 10)) // the scenario has validated it
 			}
 		}
 		all = append(all, &later)
@@ -37,10 +38,10 @@ func (r *Request) stages(t *Topic) []*Topic {
 }
 
 // logLimits returns the settings that bound the size of a log.
-func logLimits(log sim.LogConfig) map[string]int64 {
-	return map[string]int64{
-		"retention.ms": int64(log.RetentionMs), "retention.bytes": int64(log.RetentionBytes),
-		"local.retention.ms": int64(log.LocalRetentionMs), "local.retention.bytes": int64(log.LocalRetentionBytes),
-		"segment.ms": int64(log.SegmentMs), "segment.bytes": int64(log.SegmentBytes), "segment.index.bytes": int64(log.SegmentIndexBytes),
+func logLimits(log sim.LogConfig) map[conf.ID]int64 {
+	return map[conf.ID]int64{
+		conf.RetentionMs: int64(log.RetentionMs), conf.RetentionBytes: int64(log.RetentionBytes),
+		conf.LocalRetentionMs: int64(log.LocalRetentionMs), conf.LocalRetentionBytes: int64(log.LocalRetentionBytes),
+		conf.SegmentMs: int64(log.SegmentMs), conf.SegmentBytes: int64(log.SegmentBytes), conf.SegmentIndexBytes: int64(log.SegmentIndexBytes),
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/units"
@@ -19,8 +20,8 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 	}
 	says := &Verdict{Sentence: rule.Says}
 	// number resolves Kafka's default of -2 to the total retention, so a local limit that is not set equals the total one.
-	local, _ := r.number(t, "local.retention.ms")
-	localBytes, _ := r.number(t, "local.retention.bytes")
+	local, _ := r.number(t, conf.LocalRetentionMs)
+	localBytes, _ := r.number(t, conf.LocalRetentionBytes)
 	switch rule.Tier.If {
 	case IfSlow: // the active segment is not uploaded, so it outlasts a shorter local retention
 		closes, ok := r.closes(t)
@@ -31,8 +32,8 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 			closes, units.Millis(local).Text()))
 		says.Fixes = []Fix{set("segment.ms", units.Millis(local).Text())}
 	case IfLocalWhole: // without a lower local limit, all data is stored twice
-		whole, _ := r.number(t, "retention.ms")
-		wholeBytes, _ := r.number(t, "retention.bytes")
+		whole, _ := r.number(t, conf.RetentionMs)
+		wholeBytes, _ := r.number(t, conf.RetentionBytes)
 		if local != whole || localBytes != wholeBytes {
 			return nil
 		}
@@ -41,8 +42,8 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 		if old == nil {
 			return nil // the topic is new, or the request is no change
 		}
-		was, _ := r.Before.number(old, "local.retention.ms")
-		wasBytes, _ := r.Before.number(old, "local.retention.bytes")
+		was, _ := r.Before.number(old, conf.LocalRetentionMs)
+		wasBytes, _ := r.Before.number(old, conf.LocalRetentionBytes)
 		if !more(local, was) && !more(localBytes, wasBytes) {
 			return nil
 		}
@@ -52,7 +53,7 @@ func (r *Request) tier(rule *Rule, t *Topic) *Verdict {
 
 // localWithoutTiering checks that a topic has no local retention unless the service has tiered storage.
 func (r *Request) localWithoutTiering(t *Topic) *Verdict {
-	const enable = "remote.log.storage.system.enable"
+	const enable = conf.RemoteLogStorageSystemEnable
 	// Only a value that is certainly an override, and differs from the default, can be rejected.
 	keys := slices.DeleteFunc([]string{"local.retention.ms", "local.retention.bytes"}, func(key string) bool {
 		value, given := t.Config.Given(key)
@@ -64,7 +65,7 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 		return nil
 	}
 	v := &Verdict{Sentence: fmt.Sprintf("%s rejects %s unless the service has tiered storage.", r.who(), textfmt.And(keys)), Fixes: []Fix{remove(keys)}}
-	if _, known := t.Config.Given(enable); known { // it is specified, and is not true
+	if _, known := t.Config.Given(enable.String()); known { // it is specified, and is not true
 		return v
 	}
 	for i := range r.Topics {
@@ -73,7 +74,7 @@ func (r *Request) localWithoutTiering(t *Topic) *Verdict {
 		}
 	}
 	v.Effect = Unknown
-	v.Missing = []string{enable}
+	v.Missing = []string{enable.String()}
 	v.decisive = true // the service may reject the topic, so the summary must not accept it
 	v.explain(fmt.Sprintf("Specify whether it has (%s).", enable))
 	return v
@@ -92,7 +93,7 @@ func (r *Request) closes(t *Topic) (units.Millis, bool) {
 	if t.Traffic == nil || t.Traffic.Mean <= 0 {
 		return 0, false
 	}
-	segment, _ := r.number(t, "segment.bytes")
-	ms, _ := r.number(t, "segment.ms")
+	segment, _ := r.number(t, conf.SegmentBytes)
+	ms, _ := r.number(t, conf.SegmentMs)
 	return min(units.Millis(intmath.MulDivUp(segment, 1000, int64(t.Traffic.Mean))), units.Millis(ms)), true
 }

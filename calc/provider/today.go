@@ -63,7 +63,7 @@ func (r *Request) statesChangeOf(key string) bool {
 	if strings.HasPrefix(key, "partitions.") {
 		key = "partitions"
 	}
-	return r.Before.text(key) != "" || slices.ContainsFunc(r.Before.Topics, func(t Topic) bool { return t.Config.IsSet(key) })
+	return r.Before.text(key) != "" || slices.ContainsFunc(r.Before.Topics, func(t Topic) bool { return t.Config.IsSetByName(key) })
 }
 
 // topicFor returns the request's own topic that stands for one of another request, or nil.

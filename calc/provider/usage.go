@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -127,10 +128,10 @@ func (r *Request) occupied(t *Topic) (b units.Bytes, basis string, ok bool) {
 
 // atSizeLimit is [Request.occupied] for a topic without a throughput.
 func (r *Request) atSizeLimit(t *Topic) (b units.Bytes, basis string, ok bool) {
-	bytes := func(key string) units.Bytes { n, _ := r.number(t, key); return units.Bytes(n) }
+	bytes := func(key conf.ID) units.Bytes { n, _ := r.number(t, key); return units.Bytes(n) }
 	log := sim.LogConfig{
-		RetentionBytes: bytes("retention.bytes"), LocalRetentionBytes: bytes("local.retention.bytes"), RemoteStorage: r.tiered(t),
-		SegmentBytes: bytes("segment.bytes"), SegmentIndexBytes: bytes("segment.index.bytes"),
+		RetentionBytes: bytes(conf.RetentionBytes), LocalRetentionBytes: bytes(conf.LocalRetentionBytes), RemoteStorage: r.tiered(t),
+		SegmentBytes: bytes(conf.SegmentBytes), SegmentIndexBytes: bytes(conf.SegmentIndexBytes),
 	}
 	log.Compact, log.Delete = r.policy(t)
 	if r.service().Cleans && !log.Compact { // see [Request.applyCleanup]
@@ -158,7 +159,7 @@ func (r *Request) occupiedAt(t *Topic, partition int) int64 {
 // measuredAt returns the measured size of one replica of a partition, with the overhead, or 0.
 func (r *Request) measuredAt(t *Topic, partition int) int64 {
 	// The setting is the size of the average partition, and the partitions differ as their throughputs do.
-	size, _ := r.number(t, "partition.size")
+	size, _ := r.number(t, conf.PartitionSize)
 	if size > 0 && t.skewed() && partition < len(t.Traffic.weights) {
 		size = intmath.MulDiv(intmath.Mul(size, t.partitions()), t.Traffic.weights[partition], t.Traffic.shares)
 	}
@@ -261,7 +262,7 @@ func (r *Request) usage(l *Ladder) load {
 // lacksKeys reports whether the topic is compacted and the number of its keys is not specified.
 func (r *Request) lacksKeys(t *Topic) bool {
 	compact, _ := r.policy(t)
-	return compact && !t.Config.IsSet("record.keys") && !t.Config.IsSet("record.keys.distribution")
+	return compact && !t.Config.IsSet(conf.RecordKeys) && !t.Config.IsSet(conf.RecordKeysDistribution)
 }
 
 // growth explains why a topic never stops growing.

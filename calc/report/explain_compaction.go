@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/sim"
@@ -11,18 +12,18 @@ import (
 
 // describeCompactedTerm labels a term of a compacted log's worst case.
 func describeCompactedTerm(t core.Term) termLabel {
-	switch t.Keys[0] {
-	case "record.keys":
+	switch conf.IDOf(t.Keys[0]) {
+	case conf.RecordKeys:
 		return termLabel{"Latest record of each key", "latest record per key", ruleCleaned}
-	case "min.cleanable.dirty.ratio":
+	case conf.MinCleanableDirtyRatio:
 		return termLabel{"Dirty data below the minimum dirty ratio", "dirty data", ruleCleanable}
-	case "max.compaction.lag.ms":
+	case conf.MaxCompactionLagMs:
 		return termLabel{"Dirty data within the maximum compaction lag", "dirty data", ruleCleanable}
-	case "min.compaction.lag.ms":
+	case conf.MinCompactionLagMs:
 		return termLabel{"Data within the minimum compaction lag", "too new to compact", ruleCleanable}
-	case "log.cleaner.backoff.ms":
+	case conf.LogCleanerBackoffMs:
 		return termLabel{"Written until the log cleaner's next pass", "until the next cleaning", ruleCleaner}
-	case "file.delete.delay.ms":
+	case conf.FileDeleteDelayMs:
 		return termLabel{"Second copy during a cleaning", "second copy", ruleSwap}
 	}
 	return termLabel{"Whole segments", "whole segments", ruleCleanable}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -92,16 +93,16 @@ func ReceiptOf(a *core.Answer, of string) (r Receipt) {
 // valueOf formats the value of a retention setting, and returns "" for any other key. Roll and index settings
 // are left out because the segments on disk may have been written under several values.
 func valueOf(c *sim.LogConfig, key string) string {
-	switch key {
-	case "retention.ms":
+	switch conf.IDOf(key) {
+	case conf.RetentionMs:
 		return c.RetentionMs.Text()
-	case "retention.bytes":
+	case conf.RetentionBytes:
 		return c.RetentionBytes.ShortText()
-	case "local.retention.ms":
+	case conf.LocalRetentionMs:
 		return c.LocalRetentionMs.Text()
-	case "local.retention.bytes":
+	case conf.LocalRetentionBytes:
 		return c.LocalRetentionBytes.ShortText()
-	case "file.delete.delay.ms":
+	case conf.FileDeleteDelayMs:
 		return c.FileDeleteDelayMs.Text()
 	}
 	return ""

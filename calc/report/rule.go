@@ -3,6 +3,7 @@ package report
 import (
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -66,10 +67,10 @@ func Documentation(row *core.Setting) string {
 
 // ruleOf returns the rule behind a deletion reason.
 func ruleOf(r sim.Reason) Rule {
-	switch outcome.KeyOf(r) {
-	case "retention.bytes", "local.retention.bytes":
+	switch conf.IDOf(outcome.KeyOf(r)) {
+	case conf.RetentionBytes, conf.LocalRetentionBytes:
 		return ruleBySize
-	case "retention.ms", "local.retention.ms":
+	case conf.RetentionMs, conf.LocalRetentionMs:
 		return ruleByTime
 	}
 	return ruleByStart

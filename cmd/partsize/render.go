@@ -15,6 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/card"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/link"
@@ -421,7 +422,7 @@ func (in *cardInput) source() card.Source {
 		// As in "partsize size", the missing value is the one to solve for.
 		if !has("brokers") {
 			source.State = source.State.With(link.SolveFor, "brokers")
-		} else if !source.State.Settings.IsSet("retention.ms") && !link.Input(in.changes).IsSet("retention.ms") {
+		} else if !source.State.Settings.IsSet(conf.RetentionMs) && !link.Input(in.changes).IsSet(conf.RetentionMs) {
 			source.State = source.State.With(link.SolveFor, "retention")
 		}
 	case in.view == card.Cluster && in.pairs.Get(link.ClusterTopics) == "" && (!in.fromLink || in.pairs.Get(link.View) != link.ClusterView):

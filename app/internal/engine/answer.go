@@ -115,7 +115,7 @@ func oldestFigure(a *core.Answer) view.Figure {
 			f.Caption = view.Parts("maximum")
 		}
 		// The age of measured data counts from the start of the simulation, so only the maximum holds for it.
-		if a.Timeline.Counts().Deletions > 0 && !slices.ContainsFunc(view.SizeKeys, a.Scenario.Input().IsSet) {
+		if a.Timeline.Counts().Deletions > 0 && !slices.ContainsFunc(view.SizeKeys, a.Scenario.Input().IsSetByName) {
 			f.Caption = []view.Part{{Text: "minimum "}, {Text: low, Breakdown: report.OfYoungest}}
 		}
 	}

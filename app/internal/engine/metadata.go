@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
 	"github.com/partsize/partsize/calc/chart"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
@@ -97,7 +98,7 @@ func (j *job) metadataPremise(assumed []core.Assumption, hasMain bool) string {
 		}
 	}
 	if in := j.input(); hasMain && !in.HasThroughput() {
-		sentences = append(sentences, fmt.Sprintf("The throughput is unknown, so the sizes and costs are an example at %s per partition.", in.Get("produce")))
+		sentences = append(sentences, fmt.Sprintf("The throughput is unknown, so the sizes and costs are an example at %s per partition.", in.Text(conf.Produce)))
 	}
 	return strings.Join(sentences, " ")
 }

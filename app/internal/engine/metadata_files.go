@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
@@ -56,7 +57,7 @@ func sharedMetadataOf(files *inventory.Inventory, typed view.Pairs, known []stri
 		shared.OnlyProperty = false
 	}
 	if files.Topics[i].Live { // without an override, it has the brokers' default
-		shared.Configs = shared.Configs.With("retention.ms", link.Input(brokers).Get("retention.ms"))
+		shared.Configs = shared.Configs.With("retention.ms", link.Input(brokers).Text(conf.RetentionMs))
 	}
 	for _, s := range files.Topics[i].Settings {
 		shared.Configs = shared.Configs.With(s.Key, readable(view.Pair{Key: s.Key, Value: s.Value}))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -79,7 +80,7 @@ func (s *Store) RunOn(service, servicePlan string) {
 // KafkaVersion returns the version that is simulated.
 func (s *Store) KafkaVersion() string {
 	if plan := s.Plan.Document; s.ShowsPlan() {
-		return view.Clip(cmp.Or(plan.Cluster.Get("kafka.version"), plan.Today.Get("kafka.version"), core.Defaults().Get("kafka.version")))
+		return view.Clip(cmp.Or(plan.Cluster.Get("kafka.version"), plan.Today.Get("kafka.version"), core.Defaults().Text(conf.KafkaVersion)))
 	}
 	return s.Partition.scenario.Version().String()
 }

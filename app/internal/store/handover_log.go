@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
@@ -162,12 +163,12 @@ type sharing struct {
 
 func sharingOf(log link.State) sharing {
 	tried := view.Tried(log.Options)
-	has := func(key string) bool { return log.Settings.IsSet(key) || tried.Get(key) != "" }
+	has := func(key string) bool { return log.Settings.IsSetByName(key) || tried.Get(key) != "" }
 	return sharing{
 		metadata: isTrue(log.Settings.Get(tiering)) || isTrue(tried.Get(tiering)),
 		storage:  has("brokers") || has("disk") || isOfInstance(view.InstanceOf(log.Options).Limits().Scope),
 		rules:    log.Options.Get(link.Service) != "",
-		growth:   log.Settings.IsSet(growthKey),
+		growth:   log.Settings.IsSetByName(growthKey),
 	}
 }
 
@@ -229,11 +230,11 @@ func (l planLogs) of(row int) link.State {
 	state.Options = slices.Concat(state.Options, topic.Origins.Only(link.PasteKeys...))
 	// The log has the retention that its size was measured with, and the planned one is a change of it.
 	if measured, given := state.Settings.Given(view.MeasuredRetention); given && !isTrue(state.Settings.Get(tiering)) {
-		planned := cmp.Or(resolved.Get("retention.ms"), state.Settings.Get("retention.ms"))
+		planned := cmp.Or(resolved.Get("retention.ms"), state.Settings.Text(conf.RetentionMs))
 		if planned != measured {
 			tried = tried.With("retention.ms", planned)
 		}
-		if state.Settings.Get("retention.ms") != measured {
+		if state.Settings.Text(conf.RetentionMs) != measured {
 			state = with(state, "retention.ms", measured)
 		}
 		state = with(state, view.MeasuredRetention, "")
@@ -247,7 +248,7 @@ func (l planLogs) planned(row int) link.FurtherTopic {
 	today, tried := log.Entered(), view.Tried(log.Options)
 	settings := link.Override(today, tried)
 	if view.HasSize(today) && len(tried.Only("retention.ms")) > 0 { // the size implies the throughput only with today's retention
-		settings = settings.With(view.MeasuredRetention, cmp.Or(today.Get(view.MeasuredRetention), log.Settings.Get("retention.ms")))
+		settings = settings.With(view.MeasuredRetention, cmp.Or(today.Get(view.MeasuredRetention), log.Settings.Text(conf.RetentionMs)))
 	}
 	own, _ := link.SplitSettings(slices.DeleteFunc(settings, func(p view.Pair) bool { return p.Value == "" }))
 	return link.FurtherTopic{Name: l.plan.Topics[row].Label(), Settings: own.Without(view.NameKey).With(growthKey, settings.Get(growthKey)), Origins: log.Options.Only(link.Unknown)}

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
@@ -20,7 +21,7 @@ var settings = core.Settings()
 // OtherKeys returns the settings that are set or invalid, except those in shown.
 func (t *PartitionTab) OtherKeys(shown []string) (keys []string) {
 	for i := range settings {
-		if row := &settings[i]; (t.Settings.IsSet(row.Key) || t.problemOf(row) != nil) && !slices.Contains(shown, row.Key) {
+		if row := &settings[i]; (t.Settings.IsSetByName(row.Key) || t.problemOf(row) != nil) && !slices.Contains(shown, row.Key) {
 			keys = append(keys, row.Key)
 		}
 	}
@@ -85,7 +86,7 @@ func (t *PartitionTab) field(key string) view.Field {
 	case TopicSize, PartitionSize, OldestRecord:
 		fallback, f.Placeholder = "", "Optional"
 	case view.MeasuredRetention:
-		fallback, f.Label, f.Placeholder = "", "Measured with a retention of", t.Settings.Get("retention.ms")
+		fallback, f.Label, f.Placeholder = "", "Measured with a retention of", t.Settings.Text(conf.RetentionMs)
 	case "horizon":
 		fallback, f.Placeholder = "", "Automatic"
 	case PerTopic:
@@ -100,7 +101,7 @@ func (t *PartitionTab) field(key string) view.Field {
 	}
 
 	text, given := t.Settings.Given(key)
-	inherited := slices.IndexFunc(row.Inherits, func(syn core.Synonym) bool { return t.Settings.IsSet(syn.Key) })
+	inherited := slices.IndexFunc(row.Inherits, func(syn core.Synonym) bool { return t.Settings.IsSetByName(syn.Key) })
 	switch f.Text = fallback; {
 	case given:
 		f.Text, f.Mark, f.Set = text, "", true

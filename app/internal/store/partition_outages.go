@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sim"
@@ -22,7 +23,7 @@ type outageEditor struct {
 	revision int    // of the input when they were typed
 }
 
-func (t *PartitionTab) steps() string { return link.Input(t.Valid).Get("steps") }
+func (t *PartitionTab) steps() string { return link.Input(t.Valid).Text(conf.Steps) }
 
 // Outages returns the scenario's outages and the index of the selected one.
 func (t *PartitionTab) Outages() (all []Outage, selected int) {

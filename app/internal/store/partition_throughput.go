@@ -29,13 +29,13 @@ var sizeInScope = map[string]string{PerTopic: TopicSize, PerPartition: Partition
 // preferred.
 func (t *PartitionTab) ThroughputKey(preferred string) string {
 	switch {
-	case t.Settings.IsSet(PerTopic):
+	case t.Settings.IsSetByName(PerTopic):
 		return PerTopic
-	case t.Settings.IsSet(PerPartition):
+	case t.Settings.IsSetByName(PerPartition):
 		return PerPartition
-	case t.Settings.IsSet(TopicSize):
+	case t.Settings.IsSetByName(TopicSize):
 		return PerTopic
-	case t.Settings.IsSet(PartitionSize):
+	case t.Settings.IsSetByName(PartitionSize):
 		return PerPartition
 	}
 	return preferred
@@ -44,7 +44,7 @@ func (t *PartitionTab) ThroughputKey(preferred string) string {
 // SizeKey returns the size setting that is set, or else the one in the scope of a throughput setting.
 func (t *PartitionTab) SizeKey(throughput string) string {
 	for _, key := range []string{TopicSize, PartitionSize} {
-		if t.Settings.IsSet(key) {
+		if t.Settings.IsSetByName(key) {
 			return key
 		}
 	}
@@ -55,7 +55,7 @@ func (t *PartitionTab) SizeKey(throughput string) string {
 // stays the same.
 func (t *PartitionTab) ConvertThroughput(to string) {
 	var pairs view.Pairs
-	if from := t.ThroughputKey(to); from != to && t.Settings.IsSet(from) {
+	if from := t.ThroughputKey(to); from != to && t.Settings.IsSetByName(from) {
 		text := t.text(from) // an invalid one stays as it was typed
 		if t.Valid.Get(from) == text {
 			text = throughputOf(t.scenario.Input(), to)
@@ -66,7 +66,7 @@ func (t *PartitionTab) ConvertThroughput(to string) {
 			pairs = pairs.With(link.Try, link.Encode(tried))
 		}
 	}
-	if from, to := t.SizeKey(to), sizeInScope[to]; from != to && !t.Settings.IsSet(to) && !t.store.IsLocked(from) && !t.store.IsLocked(to) {
+	if from, to := t.SizeKey(to), sizeInScope[to]; from != to && !t.Settings.IsSetByName(to) && !t.store.IsLocked(from) && !t.store.IsLocked(to) {
 		pairs = append(pairs, view.Pair{Key: from}, view.Pair{Key: to, Value: t.convertedSize(from)})
 	}
 	t.change("", pairs)
@@ -163,7 +163,7 @@ const (
 
 // withPeakRate returns a state with a rate in place of a peak such as 3x.
 func withPeakRate(state link.State) link.State {
-	if state.Settings.IsSet(Peak) {
+	if state.Settings.IsSetByName(Peak) {
 		return with(state, Peak, link.WithKeys(state.Entered()).Get(Peak))
 	}
 	return state

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/app/internal/view"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
@@ -143,7 +144,7 @@ func withChangeAsTry(state link.State) link.State {
 	}
 	changes := link.WordPairs(change)
 	if at, err := units.ParseMillis(state.Options.Get(link.At)); err == nil {
-		steps := strings.Trim(state.Settings.Get("steps"), "; \n") + "; " + at.Text() + " " + change
+		steps := strings.Trim(state.Settings.Text(conf.Steps), "; \n") + "; " + at.Text() + " " + change
 		changes = view.Pairs{{Key: "steps", Value: strings.TrimPrefix(steps, "; ")}}
 	}
 	return state.With(link.Change, "").With(link.Try, link.Encode(view.WithChanges(view.Tried(state.Options), changes)))

@@ -42,7 +42,7 @@ func TopicDefaults(plan *view.Document) func(key string) string {
 	instance := view.InstanceOf(cluster)
 	shared := link.Input(slices.DeleteFunc(slices.Clone(cluster), func(p view.Pair) bool { return !IsSetting(p.Key) }))
 	return func(key string) string {
-		if text, ok := instance.Default(key); ok && !shared.IsSet(key) && !provider.ByBroker(&shared, key) {
+		if text, ok := instance.Default(key); ok && !shared.IsSetByName(key) && !provider.ByBroker(&shared, key) {
 			return text
 		}
 		return shared.Get(key)
@@ -150,7 +150,7 @@ func updated(row, pasted view.Row) view.Row {
 func localRetention(row view.Row, defaults func(string) string) string {
 	own := link.Input(link.WithKeys(ValuesOf(row))) // a link or a file may have a usual name, or the broker's key
 	value := func(key string) string {
-		if own.IsSet(key) || provider.ByBroker(&own, key) {
+		if own.IsSetByName(key) || provider.ByBroker(&own, key) {
 			return own.Get(key)
 		}
 		return defaults(key)

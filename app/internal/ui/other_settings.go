@@ -36,7 +36,7 @@ func (o *otherSettings) reveal(key string) {
 // nil, draws what precedes them. The fold opens when one of its settings is first set, and the user may close it again.
 func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 	o, set := &p.others, p.Store.Partition.OtherKeys(shown)
-	isAuthored := p.Embed != nil && !slices.ContainsFunc(set, func(key string) bool { return !p.Store.Partition.Home.IsSet(key) }) // no iframe has room for them
+	isAuthored := p.Embed != nil && !slices.ContainsFunc(set, func(key string) bool { return !p.Store.Partition.Home.IsSetByName(key) }) // no iframe has room for them
 	if len(set) > o.set && !p.Store.Partition.ShowsScannedTopic() && !isAuthored {
 		p.open[OtherSettingsID] = true
 	}
@@ -52,7 +52,7 @@ func (p *Page) OtherSettings(shown []string, hint string, top func() any) Node {
 			first = top()
 		}
 		keys := slices.DeleteFunc(slices.Clone(o.keys), func(key string) bool {
-			isIgnored := key == view.CheckInterval && view.InstanceOf(p.Store.Partition.Options).Service.Cleans && !p.Store.Partition.Settings.IsSet(key)
+			isIgnored := key == view.CheckInterval && view.InstanceOf(p.Store.Partition.Options).Service.Cleans && !p.Store.Partition.Settings.IsSetByName(key)
 			return isIgnored || slices.Contains(shown, key)
 		})
 		add := Cell(view.Field{ID: view.FieldID(Overrides), Key: Overrides, Label: "Add any setting", Text: o.text, Placeholder: OverridesHint, Problem: p.NoteProblem(Overrides, o.problem)})

@@ -65,7 +65,7 @@ func (p *Page) TrialForm(results ...any) Node {
 func (p *Page) measuredKeys(throughput string) []string {
 	size := p.Store.Partition.SizeKey(cmp.Or(p.sizeScope, throughput))
 	if p.Embed != nil {
-		keys := authoredMeasures(p.Store.Partition.Home.IsSet)
+		keys := authoredMeasures(p.Store.Partition.Home.IsSetByName)
 		if len(keys) > 0 && keys[0] != store.OldestRecord { // the reader may have changed its scope
 			keys[0] = size
 		}

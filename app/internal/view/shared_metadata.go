@@ -32,7 +32,7 @@ func (m SharedMetadata) AddTo(log link.State) link.State {
 		rows = append(rows, link.MoreList.NewTopic(t.Name, slices.Concat(t.Settings, t.Origins)))
 	}
 	limits := slices.DeleteFunc(m.Configs.Only("retention.bytes", "cleanup.policy"), func(p Pair) bool {
-		return p.Value == "delete" || p.Value == "-1" && !log.Settings.IsSet("log.retention.bytes")
+		return p.Value == "delete" || p.Value == "-1" && !log.Settings.IsSetByName("log.retention.bytes")
 	})
 	if len(limits) > 0 {
 		rows = append(rows, link.MoreList.NewTopic(core.MetadataTopicName, limits))

@@ -66,7 +66,7 @@ func (v *realCluster) leaderOf(p placement.Partition) *int32 {
 func (c *class) writes() throttle.Writes {
 	const week, peakWindow = 7 * units.Day, 10 * units.Minute
 	w := throttle.Writes{Mean: c.writtenAt(0), Known: !c.unknown}
-	if in := c.input; slices.ContainsFunc(keyset.Curve, in.IsSet) {
+	if in := c.input; slices.ContainsFunc(keyset.Curve, in.IsSetByName) {
 		in.Reset("backlog") // the data at the start is no throughput
 		if s, err := scenarioFor(in, week); err == nil {
 			w.Mean = s.MeanRate()

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 )
 
@@ -13,7 +14,7 @@ func IsRunning(t *Topic) bool {
 func SharesItsLoad(d *Description, t *Topic) bool {
 	log, in := LogOf(d, t), d.TopicInput(t)
 	_, localLimit := log.LocalRetention()
-	keysPerPartition := log.Compact && in.IsSet("record.keys") && !in.IsSet("topic.keys")
+	keysPerPartition := log.Compact && in.IsSet(conf.RecordKeys) && !in.IsSet(conf.TopicKeys)
 	return log.RetentionBytes < 0 && localLimit < 0 && !t.perPartition && !keysPerPartition &&
-		!keyset.UnsharedLoads.Any(in.IsSet)
+		!keyset.UnsharedLoads.Any(in.IsSetByName)
 }

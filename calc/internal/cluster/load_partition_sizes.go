@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 )
 
@@ -27,7 +28,7 @@ func MayHideRemote(d *Description, t *Topic) bool {
 		return true
 	}
 	in := d.TopicInput(t)
-	if !t.isListed() || in.IsSet("remote.storage.enable") {
+	if !t.isListed() || in.IsSet(conf.RemoteStorageEnable) {
 		return false
 	}
 	isEnabled, _ := in.KafkaValue("remote.log.storage.system.enable")

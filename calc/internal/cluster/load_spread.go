@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -184,7 +185,7 @@ func (d *Description) automaticCount(t *Topic, dirs int) int {
 
 // uploaders returns the number of partitions that can upload twice what a topic receives.
 func (d *Description) uploaders(t *Topic, daily int64) int {
-	upload, err := units.ParseRate(d.TopicInput(t).Get("remote.upload.rate"))
+	upload, err := units.ParseRate(d.TopicInput(t).Text(conf.RemoteUploadRate))
 	if err != nil || upload.PerSecond() <= 0 {
 		return 1
 	}

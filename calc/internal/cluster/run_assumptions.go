@@ -47,10 +47,12 @@ func (r *runner) topicAssumptions() []core.Assumption {
 			continue
 		}
 		count++
-		assume := func(key, value, why string) { list.add(t, core.Assumption{Key: key, Value: value, Why: why}) }
+		assume := func(key conf.ID, value, why string) {
+			list.add(t, core.Assumption{Key: key.String(), Value: value, Why: why})
+		}
 		c := &r.classes[slices.MaxFunc(t.classes, func(a, b int) int { return cmp.Compare(r.classes[a].load.Bytes, r.classes[b].load.Bytes) })]
 		if !t.HasThroughput() && c.idle() {
-			assume("topic.produce", "", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
+			assume(conf.TopicProduce, "", "The write throughput is unknown, so the simulation adds no data. A size limit counts in full.")
 		}
 		if a, ok := inferenceAssumption(t); ok && !IsDiskUsage(t) {
 			list.add(t, a)
@@ -58,10 +60,10 @@ func (r *runner) topicAssumptions() []core.Assumption {
 			list.add(t, steadyUsage)
 		}
 		if t.unset.partitions && t.Partitions == 1 && (!t.countAssumed || CountAssumptions(r.d) == nil) {
-			assume("partitions", "1", "No partition count was specified.")
+			assume(conf.Partitions, "1", "No partition count was specified.")
 		}
 		if t.unset.replication && t.Replication == 1 && (!t.divisible || !t.size.Applies()) {
-			assume("replication.factor", "1", "No replication factor was specified.")
+			assume(conf.ReplicationFactor, "1", "No replication factor was specified.")
 		}
 		if c.staysEmpty(t) {
 			continue
@@ -71,11 +73,11 @@ func (r *runner) topicAssumptions() []core.Assumption {
 			list.add(t, a)
 		}
 		isAnyRetention := r.d.keepsMeasuredSize(t) && (IsDiskUsage(t) || r.d.change != nil)
-		if !in.IsSet("retention.ms") && !r.d.hasBrokerConfig && !isAnyRetention && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
-			assume("retention.ms", in.Text(conf.RetentionMs), "No retention time was specified, so Kafka's default is used.")
+		if !in.IsSet(conf.RetentionMs) && !r.d.hasBrokerConfig && !isAnyRetention && c.scenario.Log().Delete && (!c.unknown || r.highest > 0 && LogOf(r.d, t).Delete) {
+			assume(conf.RetentionMs, in.Text(conf.RetentionMs), "No retention time was specified, so Kafka's default is used.")
 		}
-		if c.idle() && total(t.Present) > 0 && c.scenario.Input().IsSet("backlog") && limit.Expires(c.scenario.Log()) {
-			assume("backlog.age", "0", "The age of the existing data is unknown, so it is kept for a full retention time.")
+		if c.idle() && total(t.Present) > 0 && c.scenario.Input().IsSet(conf.Backlog) && limit.Expires(c.scenario.Log()) {
+			assume(conf.BacklogAge, "0", "The age of the existing data is unknown, so it is kept for a full retention time.")
 		}
 		if _, known := ofClass[t.classes[0]]; !known {
 			ofClass[t.classes[0]] = c.scenario.Assumed()
@@ -140,7 +142,7 @@ func (r *runner) assumptions() []core.Assumption {
 	if smallest > 0 && r.preallocated()/units.Bytes(dirs) >= smallest/1000 {
 		all = append(all, SparseFiles)
 	}
-	if r.d.Horizon == 0 && (r.growing() != nil || slices.ContainsFunc(r.classes, func(c class) bool { return c.input.IsSet("produce.growth") })) {
+	if r.d.Horizon == 0 && (r.growing() != nil || slices.ContainsFunc(r.classes, func(c class) bool { return c.input.IsSet(conf.ProduceGrowth) })) {
 		all = append(all, core.Assumption{Key: "horizon", Value: r.horizon.Text(),
 			Why: "Disk usage is still growing at the end of the simulation. Set horizon to see a later time."})
 	}
@@ -155,7 +157,7 @@ var SparseFiles = core.Assumption{Key: "disk.sparse.files", Value: "true",
 func (r *runner) preallocated() (sum units.Bytes) {
 	each := make([]units.Bytes, len(r.classes))
 	for i := range r.classes {
-		if log := r.classes[i].scenario.Log(); !r.classes[i].input.IsSet("disk.sparse.files") {
+		if log := r.classes[i].scenario.Log(); !r.classes[i].input.IsSet(conf.DiskSparseFiles) {
 			if each[i] = 2 * log.SegmentIndexBytes; log.Preallocate {
 				each[i] += log.SegmentBytes
 			}
@@ -241,8 +243,8 @@ func Premise(assumed []core.Assumption, topics int) string {
 // Premises returns the assumed settings that a headline names. ofTopics reports whether some are settings of topics.
 func Premises(assumed []core.Assumption) (parts []string, ofTopics bool) {
 	for _, a := range assumed {
-		switch a.Key {
-		case "produce", "retention.ms", "retention.bytes", "partitions", "replication.factor", "brokers", "record.value":
+		switch conf.IDOf(a.Key) {
+		case conf.Produce, conf.RetentionMs, conf.RetentionBytes, conf.Partitions, conf.ReplicationFactor, conf.Brokers, conf.RecordValue:
 			parts, ofTopics = append(parts, a.Key+"="+a.Value), ofTopics || a.Key != "brokers"
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -21,7 +22,7 @@ func ExpectPeak(d *Description, peak units.Bytes) { d.expectedPeak = peak }
 
 // LacksKeys reports whether a topic is compacted, and has no key count.
 func LacksKeys(d *Description, t *Topic) bool {
-	return LogOf(d, t).Compact && !d.TopicInput(t).IsSet("record.keys")
+	return LogOf(d, t).Compact && !d.TopicInput(t).IsSet(conf.RecordKeys)
 }
 
 func assumesKeys(s *core.Scenario) bool {
@@ -35,7 +36,7 @@ func (c *class) isUnbounded() bool {
 		return c.growing || c.running > 0
 	}
 	_, hasSizeLimit := limit.OfReplica(c.scenario.Log())
-	return c.growing && c.settles == units.Never && !hasSizeLimit && !c.input.IsSet("produce.growth")
+	return c.growing && c.settles == units.Never && !hasSizeLimit && !c.input.IsSet(conf.ProduceGrowth)
 }
 
 // writtenIn returns what a partition receives in some time, also beyond the horizon, if each day is like its busiest.

@@ -29,7 +29,7 @@ func Shortened(d *Description) *Description {
 			needed, grows = max(needed, infer.ShortHorizon(c.scenario, c.settles)), grows || GrowthOf(c.input) > 0
 			shrinks = shrinks || GrowthOf(c.input) < 0 // such a log peaks at the start
 			scheduled = scheduled || c.stored.Bytes > 0 ||
-				keyset.Events.Any(c.input.IsSet)
+				keyset.Events.Any(c.input.IsSetByName)
 			if whole, settles := c.scenario.SteadyHorizon(); settles && d.Horizon == 0 {
 				horizon = max(horizon, whole) // that of remote storage
 			}

@@ -92,7 +92,7 @@ func (r *runner) uploadsOf(c *class) (lasting, busiest upload.Load) {
 		return lasting, busiest
 	}
 	in := c.input
-	if in.IsSet("backlog") || s.Horizon() != r.horizon {
+	if in.IsSet(conf.Backlog) || s.Horizon() != r.horizon {
 		in.Reset("backlog") // the data at the start is no throughput
 		if whole, err := scenarioFor(in, r.horizon); err == nil {
 			s = whole
@@ -101,10 +101,10 @@ func (r *runner) uploadsOf(c *class) (lasting, busiest upload.Load) {
 	log := outcome.OfSettings(s).Log
 	mean := upload.Of(log, remote.CopyQuota, s.MeanRate())
 	busiest = mean
-	if slices.ContainsFunc(keyset.Curve, in.IsSet) {
+	if slices.ContainsFunc(keyset.Curve, in.IsSetByName) {
 		busiest = upload.Of(log, remote.CopyQuota, units.ByteRate(BusiestRate(s, c.settles).PerSecond()))
 	}
-	if in.IsSet("produce.stop") || in.IsSet("produce.series") || in.IsSet(usage.LoadKey) || GrowthOf(in) < 0 { // the throughput may end, or drop for good
+	if in.IsSet(conf.ProduceStop) || in.IsSet(conf.ProduceSeries) || in.IsSetByName(usage.LoadKey) || GrowthOf(in) < 0 { // the throughput may end, or drop for good
 		return lasting, busiest
 	}
 	return mean, busiest

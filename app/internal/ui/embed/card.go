@@ -161,7 +161,7 @@ func cardKeys(p *ui.Page, metadata bool) []string {
 
 // homeHas returns key if the author of the embed set it. A field must not vanish when a reader clears it.
 func homeHas(p *ui.Page, key, otherwise string) string {
-	if p.Store.Partition.Home.IsSet(key) {
+	if p.Store.Partition.Home.IsSetByName(key) {
 		return key
 	}
 	return otherwise

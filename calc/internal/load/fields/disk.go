@@ -1,6 +1,7 @@
 package fields
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/planlink"
 	"github.com/partsize/partsize/calc/link"
@@ -52,7 +53,7 @@ func PlanOf(state link.State) planfile.Document {
 func LinkOf(d planfile.Document) link.State {
 	state := planlink.Write(d)
 	if sharingDirs(d) > 1 && d.Cluster.Get("disk") != "" {
-		_ = state.Settings.Set("disk", WithDiskPerBroker(d).Cluster.Get("disk")) // the question reports an invalid one
+		state.Settings.PutText(conf.Disk, WithDiskPerBroker(d).Cluster.Get("disk")) // the question reports an invalid one
 	}
 	return state
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/link"
@@ -36,10 +37,10 @@ func withClusterAsScenario(state link.State) link.State {
 	}
 	state = withCountedDirs(state)
 	if brokers := state.Options.Get(link.ClusterBrokers); brokers != "" {
-		_ = state.Settings.Set("brokers", brokers) // the question reports invalid values
+		state.Settings.PutText(conf.Brokers, brokers) // the question reports invalid values
 	}
 	if size := state.Options.Get(link.ClusterSize); size != "" && planfile.DiskSizes(size) == nil {
-		_ = state.Settings.Set("disk", ScaledSize(size, sharingDirs(state.Options), 1))
+		state.Settings.PutText(conf.Disk, ScaledSize(size, sharingDirs(state.Options), 1))
 		state = state.With(link.ClusterSize, "")
 	}
 	return state.With(link.ClusterBrokers, "")

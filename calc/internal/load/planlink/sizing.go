@@ -24,7 +24,7 @@ func ReadSizing(settings, options link.Pairs) scenario.Request {
 	needsExample := d.Baseline == nil && len(d.Topics) == 1 && !hasVolume(settings) && !isLimited && !reservesStorage(options) &&
 		(d.Question == "disk" || d.Question == "brokers")
 	if needsExample {
-		request.Examples = conf.Edits{conf.Produce.ToText(main.Input().Get("produce")).For(d.Topics[0].Label())}
+		request.Examples = conf.Edits{conf.Produce.ToText(main.Input().Text(conf.Produce)).For(d.Topics[0].Label())}
 		request.Assumed = slices.DeleteFunc(slices.Clone(main.Assumed()), func(a core.Assumption) bool { return a.Key != "produce" })
 	}
 	return request

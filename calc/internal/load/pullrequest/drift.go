@@ -129,10 +129,10 @@ func (c *topicChange) keepRunningValues(name string, drift []Declared) {
 	for k, v := range drift {
 		written, _ := now.Setting(v.Key)
 		var added int64
-		switch v.Key {
-		case conf.Partitions.String():
+		switch conf.IDOf(v.Key) {
+		case conf.Partitions:
 			written.Value, added = countText(now.Partitions), difference(old.Partitions, now.Partitions)
-		case conf.ReplicationFactor.String():
+		case conf.ReplicationFactor:
 			written.Value, added = countText(now.Replication), difference(old.Replication, now.Replication)
 		}
 		drift[k].IsIgnored = r != nil && (r.Unmanaged || slices.Contains(r.Ignored, v.Key) || isConfig(v.Key) && slices.Contains(r.Ignored, "config"))

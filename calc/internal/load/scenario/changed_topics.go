@@ -197,5 +197,5 @@ func changesValue(t cluster.TopicChange, target string) bool {
 	case "retention.bytes":
 		return size != oldSize
 	}
-	return time != oldTime || t.RetentionAssumed && t.Input().IsSet("retention.ms")
+	return time != oldTime || t.RetentionAssumed && t.Input().IsSet(conf.RetentionMs)
 }

@@ -30,7 +30,7 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 		}
 		g := gapOf(n)
 		if open := s.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
-			g.Missing = cmp.Or(missingValues[open[0]], g.Missing)
+			g.Missing = cmp.Or(missingValues[conf.IDOf(open[0])], g.Missing)
 			g.Next = gap.Set("", open[0]+"="+placeholder(open[0]))
 		}
 		if n.Kind == kafkaconf.UnusedSetting && n.Key != "" {
@@ -51,10 +51,10 @@ func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 }
 
 // missingValues name the settings that a table needs. A warning names the unread columns that may have them.
-var missingValues = map[string]string{
-	"topic.produce": "the throughput", "record.value": "the message size", "retention.ms": "the retention time",
-	"topic.peak.hours": "the length of the daily peak", "topic.keys": "the number of keys", "partitions": "the number of partitions",
-	"replication.factor": "the replication factor",
+var missingValues = map[conf.ID]string{
+	conf.TopicProduce: "the throughput", conf.RecordValue: "the message size", conf.RetentionMs: "the retention time",
+	conf.TopicPeakHours: "the length of the daily peak", conf.TopicKeys: "the number of keys", conf.Partitions: "the number of partitions",
+	conf.ReplicationFactor: "the replication factor",
 }
 
 // readPerBroker are the settings in which brokers may differ, because a scan reads them for each one.

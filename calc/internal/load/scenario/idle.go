@@ -56,7 +56,7 @@ func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
 	}
 	for _, p := range slices.Concat(o.Description.Settings, t.Settings, s.Input.Settings) {
 		if p.Sets(conf.Role) && p.Reaches(t.Name) {
-			_ = in.Set("role", p.Value) // core.NewScenario reports an invalid one
+			in.PutText(conf.Role, p.Value) // core.NewScenario reports an invalid one
 		}
 	}
 	return in
@@ -79,8 +79,8 @@ var needs = map[string]string{
 func isIdle(s *core.Scenario, offer *provider.Service, key string) bool {
 	in, log := s.Input(), s.Log()
 	row, synonym, _ := core.SettingOf(key)
-	is := func(key, want string) bool {
-		value, _ := in.KafkaValue(key)
+	is := func(key conf.ID, want string) bool {
+		value, _ := in.KafkaValue(key.String())
 		return value == want
 	}
 	if _, overridden := in.Given(row.Key); synonym != nil && overridden && !row.Own {
@@ -89,23 +89,23 @@ func isIdle(s *core.Scenario, offer *provider.Service, key string) bool {
 	if !row.Followed || offer != nil && !log.Compact && isCleanupKey(offer, row.Key) {
 		return true
 	}
-	switch row.Key {
-	case "remote.storage.enable", "topic.name":
+	switch conf.IDOf(row.Key) {
+	case conf.RemoteStorageEnable, conf.TopicName:
 		return false
-	case "retention.ms", "retention.bytes":
+	case conf.RetentionMs, conf.RetentionBytes:
 		return !log.Delete && !log.RemoteStorage
-	case "timestamps", "timestamp.shift":
-		return is("message.timestamp.type", "LogAppendTime")
-	case "fetch.batches":
-		return is("role", "leader")
-	case "batch.size", "linger.ms", "producer.arrivals":
-		return !is("batch.records", "0")
-	case "skew":
-		return in.IsSet("partitions") && s.Partitions() == 1
+	case conf.Timestamps, conf.TimestampShift:
+		return is(conf.MessageTimestampType, "LogAppendTime")
+	case conf.FetchBatches:
+		return is(conf.Role, "leader")
+	case conf.BatchSize, conf.LingerMs, conf.ProducerArrivals:
+		return !is(conf.BatchRecords, "0")
+	case conf.Skew:
+		return in.IsSet(conf.Partitions) && s.Partitions() == 1
 	}
 	switch {
 	case needs[key] != "":
-		return !in.IsSet(needs[key])
+		return !in.IsSetByName(needs[key])
 	case row.Group == core.Compacting:
 		return !log.Compact
 	case row.Group == core.Tiering:

@@ -56,7 +56,7 @@ func (c *ServiceCheck) addStated(l *statedTopics, o checkOptions) {
 		// A verdict need not name a lone topic. Its placement still needs the name, whose hash orders its replicas on a broker.
 		lone := &r.Topics[0]
 		if lone.Name != "" && lone.Name != lone.Config.Text(conf.TopicName) {
-			_ = lone.Config.Set("topic.name", lone.Name) // the merge reports an invalid one
+			lone.Config.PutText(conf.TopicName, lone.Name) // the merge reports an invalid one
 		}
 		delete(names, lone.Name)
 		lone.Name = ""
@@ -65,8 +65,8 @@ func (c *ServiceCheck) addStated(l *statedTopics, o checkOptions) {
 	listed, internal := provider.Apart(listed)
 	c.Problems, c.Internal = append(c.Problems, problems...), append(c.Internal, internal...)
 	for _, t := range listed {
-		if horizon := l.settings.Get("horizon"); horizon != "" && !t.Config.IsSet("horizon") {
-			_ = t.Config.Set("horizon", horizon) // the main topic reports an invalid one
+		if horizon := l.settings.Get("horizon"); horizon != "" && !t.Config.IsSet(conf.Horizon) {
+			t.Config.PutText(conf.Horizon, horizon) // the main topic reports an invalid one
 		}
 		if names[t.Name] {
 			c.add(nameProblem(t.Name), inventory.Place{})
@@ -88,7 +88,7 @@ func (c *MetadataCheck) addStated(l *statedTopics, o checkOptions) {
 	simulated, _ := core.NewScenario(main.Input)
 	for i := range others {
 		if t := &others[i]; !t.Input.HasThroughput() {
-			_ = t.Input.Set("produce", simulated.Input().Get("produce")) // the check reports the main topic's problems
+			t.Input.PutText(conf.Produce, simulated.Input().Text(conf.Produce)) // the check reports the main topic's problems
 			c.Unmeasured = append(c.Unmeasured, t.Name)
 		}
 	}

@@ -78,17 +78,17 @@ func (t *Topic) Written() core.Input {
 }
 
 // Specifies reports whether a setting is meant for this topic: the user has set it or a synonym, or a file sets the topic's own key.
-func (t *Topic) Specifies(key string) bool {
-	_, own := t.written.Given(key)
+func (t *Topic) Specifies(key conf.ID) bool {
+	_, own := t.written.Given(key.String())
 	return own || slices.ContainsFunc(t.typed, func(p conf.Edit) bool {
 		row, _, _ := core.SettingOf(p.Key)
-		return row.Key == key
+		return row.Key == key.String()
 	})
 }
 
 // Described reports whether the files show both the topic's size and the settings that the running topic has.
 func (t *Topic) Described() bool {
-	return t.Measured != nil && t.Read != nil && t.Read.Live && !t.Specifies("topic.size") && !t.Specifies("partition.size")
+	return t.Measured != nil && t.Read != nil && t.Read.Live && !t.Specifies(conf.TopicSize) && !t.Specifies(conf.PartitionSize)
 }
 
 // FromToday returns a variant of the topic's scenario that starts with the measured data as it is stored today, whatever its own configs are.
@@ -153,7 +153,7 @@ func logsOf(t *snapshot.Topic) (logs []snapshot.Log) {
 // listedLogs returns the replicas of a topic if a listing shows them, and no file shows that their retention differs from the
 // settings. Otherwise the settings are a change to try, and a scan judges the logs by those of the files.
 func (s *Scenario) listedLogs(t *Topic) []snapshot.Log {
-	if c := s.bareListing(); c != nil && !(s.Input.Inventory.HasBroker && t.Specifies("retention.ms")) {
+	if c := s.bareListing(); c != nil && !(s.Input.Inventory.HasBroker && t.Specifies(conf.RetentionMs)) {
 		return logsOf(&c.Topics[0])
 	}
 	c := cluster.Observed(s.Input.Inventory)

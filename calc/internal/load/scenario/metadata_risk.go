@@ -140,15 +140,15 @@ func (s *Scenario) withNamedSettings() *Scenario {
 // limitsMetadata reports whether any setting may limit the metadata topic. By default, none does.
 func (c *MetadataCheck) limitsMetadata() bool {
 	in := c.Topics[0].Input
-	retention, own := c.ownOf("retention.ms")
+	retention, own := c.ownOf(conf.RetentionMs)
 	if !own {
 		retention = in.Get(effect.MetadataRetention)
 	}
-	size, own := c.ownOf("retention.bytes")
+	size, own := c.ownOf(conf.RetentionBytes)
 	if !own {
 		size, _ = in.Given("log.retention.bytes")
 	}
-	policy, _ := c.ownOf("cleanup.policy")
+	policy, _ := c.ownOf(conf.CleanupPolicy)
 	return retention != "-1" || size != "" && size != "-1" || conf.PolicyIn(policy).Compacts()
 }
 

@@ -40,7 +40,7 @@ func (t StatedTopic) Origin(key string) Origin {
 	switch {
 	case t.lists(link.Inherited, key):
 		return Inherited
-	case len(own) == 0 && core.InputOf(slices.Concat(t.Today.Brokers, t.Shared, t.Settings.Edits())).IsSet(key):
+	case len(own) == 0 && core.InputOf(slices.Concat(t.Today.Brokers, t.Shared, t.Settings.Edits())).IsSetByName(key):
 		return Inherited
 	case len(own) == 0:
 		return Assumed

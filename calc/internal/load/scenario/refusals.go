@@ -96,10 +96,10 @@ func (r *reader) withoutEndOfLongerRetention(changes conf.Edits) conf.Edits {
 func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.Millis, isLonger bool) {
 	for _, p := range changes {
 		r, problem := notation.Read(p.Key, p.Value)
-		switch r.Key {
-		case "retention.bytes", "local.retention.bytes", "local.retention.ms":
+		switch conf.IDOf(r.Key) {
+		case conf.RetentionBytes, conf.LocalRetentionBytes, conf.LocalRetentionMs:
 			return raised, 0, false
-		case "retention.ms":
+		case conf.RetentionMs:
 		default:
 			continue
 		}

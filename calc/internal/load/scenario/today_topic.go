@@ -122,8 +122,8 @@ func TodayIn(inv *inventory.Inventory) func(topic string) TopicToday {
 		_, isDescribed := described[name]
 		today.HasInherited = isDescribed && !isExact[name]
 		if t := described[name]; t.Partitions != nil && t.Replication != nil {
-			today.setCount("partitions", *t.Partitions)
-			today.setCount("replication.factor", *t.Replication)
+			today.setCount(conf.Partitions, *t.Partitions)
+			today.setCount(conf.ReplicationFactor, *t.Replication)
 		}
 		if scanned != nil {
 			today.addScanned(scanned, topics[name], formats)
@@ -139,20 +139,20 @@ func (t *TopicToday) addScanned(c *estimate.Cluster, merged *inventory.Topic, fo
 	if topic == nil || merged == nil {
 		return
 	}
-	t.setCount("partitions", int64(topic.PartitionCount))
+	t.setCount(conf.Partitions, int64(topic.PartitionCount))
 	if n := merged.Replication; n != nil && formats[n.File] != snapshot.Format && len(topic.Partitions) > 0 {
 		first := topic.Partitions[0]
-		t.setCount("replication.factor", int64(len(first.Replicas)-len(first.Adding)))
+		t.setCount(conf.ReplicationFactor, int64(len(first.Replicas)-len(first.Adding)))
 	}
-	if t.Complete && topic.KnowsConfig("retention.bytes") && !t.Input().IsSet("retention.bytes") {
+	if t.Complete && topic.KnowsConfig("retention.bytes") && !t.Input().IsSet(conf.RetentionBytes) {
 		t.Add("log.retention.bytes", cmp.Or(c.TopicDefaults["retention.bytes"], "-1"))
 	}
 }
 
 // setCount records a count, unless it is unknown.
-func (t *TopicToday) setCount(key string, n int64) {
+func (t *TopicToday) setCount(key conf.ID, n int64) {
 	if n > 0 {
-		t.Overrides = t.Overrides.With(key, strconv.FormatInt(n, 10))
+		t.Overrides = t.Overrides.With(key.String(), strconv.FormatInt(n, 10))
 	}
 }
 

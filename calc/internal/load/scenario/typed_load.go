@@ -31,10 +31,10 @@ func restoreSteps(d *cluster.Description, in *core.Input, merged core.Input) {
 	if series, given := merged.Given("produce.series"); given {
 		in.Reset("produce")
 		in.Reset("topic.produce")
-		_ = in.Set("produce.series", series) // it was valid before
+		in.PutText(conf.ProduceSeries, series) // it was valid before
 	}
 	if steps, given := merged.Given("steps"); given {
-		_ = in.Set("steps", steps) // as above
+		in.PutText(conf.Steps, steps) // as above
 	}
 }
 

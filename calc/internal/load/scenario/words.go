@@ -188,7 +188,7 @@ func (r *reader) doubtTotal(typed, total conf.Edit) conf.Edit {
 	case count < 2 || r.in.Selected != "":
 	case total.SetsUnnamed(conf.TopicKeys): // its usual name is total.keys
 		r.in.warn("%s is read as the keys of each topic; use TOPIC:%s to divide them", textfmt.Shown(typed.Key), total.Key)
-	case slices.Contains([]string{"topic.produce", "topic.peak", "topic.size", "partitions"}, total.Key):
+	case total.Sets(conf.TopicProduce, conf.TopicPeak, conf.TopicSize, conf.Partitions):
 		name := names.InHints(total.Key, typed.Key)
 		hint := fmt.Sprintf("use TOPIC:%s for the share of each, or %s if each has that much", name, figure.Argument(name, total.Value))
 		r.in.reject(invalid(typed, fmt.Sprintf("is a total of %d topics that may differ", count), hint))

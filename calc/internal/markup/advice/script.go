@@ -84,8 +84,8 @@ func IsRetentionLimit(key string) bool {
 // EnforcedBy returns the limits that have no effect before some settings, and have one after them.
 func EnforcedBy(settings []Setting) (keys []string) {
 	for _, s := range settings {
-		switch s.Key {
-		case conf.CleanupPolicy.String():
+		switch conf.IDOf(s.Key) {
+		case conf.CleanupPolicy:
 			added := conf.PolicyIn(s.After) &^ conf.PolicyIn(s.Before)
 			if added.Deletes() {
 				keys = append(keys, conf.RetentionMs.String(), conf.RetentionBytes.String())
@@ -93,7 +93,7 @@ func EnforcedBy(settings []Setting) (keys []string) {
 			if added.Compacts() {
 				keys = append(keys, conf.MinCompactionLagMs.String(), conf.DeleteRetentionMs.String())
 			}
-		case conf.RemoteStorageEnable.String():
+		case conf.RemoteStorageEnable:
 			if s.After == "true" && s.Before != s.After {
 				keys = append(keys, conf.LocalRetentionMs.String(), conf.LocalRetentionBytes.String())
 			}

@@ -27,8 +27,8 @@ type config struct {
 
 func configOf(s *snapshot.Snapshot, t *snapshot.Topic) config {
 	values := s.TopicConfig(t)
-	number := func(key string, standard int64) int64 {
-		if n, err := strconv.ParseInt(values[key], 10, 64); err == nil {
+	number := func(key conf.ID, standard int64) int64 {
+		if n, err := strconv.ParseInt(values[key.String()], 10, 64); err == nil {
 			return n
 		}
 		return standard
@@ -37,11 +37,11 @@ func configOf(s *snapshot.Snapshot, t *snapshot.Topic) config {
 		repartition:   IsRepartition(t.Name),
 		policyKnown:   t.KnowsConfig("cleanup.policy"),
 		compacted:     conf.PolicyIn(values["cleanup.policy"]).Compacts(),
-		retention:     units.Millis(number("retention.ms", 0)),
-		sizeLimit:     units.Bytes(number("retention.bytes", -1)),
-		segmentBytes:  units.Bytes(max(number("segment.bytes", int64(units.GiB)), 0)),
-		segmentTime:   units.Millis(max(number("segment.ms", int64(7*units.Day)), 0)),
-		compactionLag: units.Millis(number("min.compaction.lag.ms", 0)),
+		retention:     units.Millis(number(conf.RetentionMs, 0)),
+		sizeLimit:     units.Bytes(number(conf.RetentionBytes, -1)),
+		segmentBytes:  units.Bytes(max(number(conf.SegmentBytes, int64(units.GiB)), 0)),
+		segmentTime:   units.Millis(max(number(conf.SegmentMs, int64(7*units.Day)), 0)),
+		compactionLag: units.Millis(number(conf.MinCompactionLagMs, 0)),
 		cleanShare:    ratio{1, 2},
 	}
 	if _, shown := values["retention.ms"]; !shown && t.KnowsConfig("retention.ms") {
@@ -50,7 +50,7 @@ func configOf(s *snapshot.Snapshot, t *snapshot.Topic) config {
 	if c.retention < 0 {
 		c.retention = units.Never
 	}
-	switch local := units.Millis(number("local.retention.ms", -2)); {
+	switch local := units.Millis(number(conf.LocalRetentionMs, -2)); {
 	case local == -2:
 		c.localRetention = c.retention
 	case local < 0:

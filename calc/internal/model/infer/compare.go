@@ -106,7 +106,7 @@ func (m *model) expected(rate measured.PerDay) (low, high units.Bytes, ok bool) 
 func (m *model) compacted(rate measured.PerDay) band {
 	const mostEvents = 200_000
 	in := m.scenario.Input()
-	if !in.IsSet("record.keys") && !in.IsSet("record.keys.distribution") {
+	if !in.IsSet(conf.RecordKeys) && !in.IsSet(conf.RecordKeysDistribution) {
 		return band{}
 	}
 	in.Put(conf.Produce, rate.Rate())

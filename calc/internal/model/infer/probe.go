@@ -15,7 +15,7 @@ func At(in core.Input, rate measured.PerDay) (s core.Scenario, ok bool) {
 		in.Reset(key)
 	}
 	in.Put(conf.TopicProduce, rate.Rate())
-	if !in.IsSet("horizon") && !in.IsSet("skew") && !in.IsSet("steps") && !in.IsSet("produce.growth") {
+	if !in.IsSet(conf.Horizon) && !in.IsSet(conf.Skew) && !in.IsSet(conf.Steps) && !in.IsSet(conf.ProduceGrowth) {
 		short := in
 		short.Put(conf.Horizon, units.Second)
 		if s, err := core.NewScenario(short); err == nil {

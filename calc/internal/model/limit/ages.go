@@ -3,6 +3,7 @@ package limit
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -86,7 +87,7 @@ func UploadWait(s core.Scenario, c sim.LogConfig) units.Millis {
 // Kafka: UnifiedLog.deleteOldSegments.
 func LongestAge(s core.Scenario) (units.Millis, bool) {
 	log, in := s.Log(), s.Input()
-	if !log.Delete || log.Compact || log.RemoteStorage || keyset.ShiftsAges.Any(in.IsSet) {
+	if !log.Delete || log.Compact || log.RemoteStorage || keyset.ShiftsAges.Any(in.IsSetByName) {
 		return 0, false
 	}
 	active, kept := log.MaxSegmentMs(), units.Never
@@ -153,5 +154,5 @@ func Stalls(s core.Scenario) (ever, atEnd bool) {
 // IsEven reports whether all partitions of a topic have the same throughput at all times.
 func IsEven(s core.Scenario) bool {
 	from, period, steady := s.Steady()
-	return steady && from == 0 && period < units.Hour && !s.Skewed() && !s.Input().IsSet("burst.rate")
+	return steady && from == 0 && period < units.Hour && !s.Skewed() && !s.Input().IsSet(conf.BurstRate)
 }

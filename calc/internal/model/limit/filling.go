@@ -1,6 +1,7 @@
 package limit
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -11,8 +12,8 @@ import (
 // average with its peaks, or that of the busiest week if the throughput grows or follows a series.
 func FillingBytes(s core.Scenario, span units.Millis) units.Bytes {
 	in, week := s.Input(), min(7*units.Day, s.Horizon())
-	followsSeries := in.IsSet("produce.series") && !in.IsSet("backlog") // a backlog would make the first week the busiest
-	if in.IsSet("produce.growth") || followsSeries {
+	followsSeries := in.IsSet(conf.ProduceSeries) && !in.IsSet(conf.Backlog) // a backlog would make the first week the busiest
+	if in.IsSet(conf.ProduceGrowth) || followsSeries {
 		return units.Bytes(intmath.MulDiv(int64(s.MostBytes(week)), int64(span), int64(week)))
 	}
 	return s.MeanBytes(span)
@@ -20,7 +21,7 @@ func FillingBytes(s core.Scenario, span units.Millis) units.Bytes {
 
 // KeptAtPeak returns for how long a size limit keeps records at the busiest time. kept is that time at an average throughput.
 func KeptAtPeak(s core.Scenario, size units.Bytes, kept units.Millis) units.Millis {
-	if s.Input().IsSet("backlog") {
+	if s.Input().IsSet(conf.Backlog) {
 		s = WithoutStoredData(s)
 	}
 	room := intmath.Add(size, 2*s.LargestAppend()) // MostBytes can be two appends too high

@@ -15,11 +15,11 @@ type SettingChange struct{ Key, Label, Before, After string }
 func ChangedSettings(baseline, changed *core.Answer) (changes []SettingChange) {
 	before, after := writtenInputs(baseline, changed)
 	for _, row := range core.Settings() {
-		if !before.IsSet(row.Key) && !after.IsSet(row.Key) {
+		if !before.IsSetByName(row.Key) && !after.IsSetByName(row.Key) {
 			continue
 		}
 		value := func(in core.Input) string {
-			if !in.IsSet(row.Key) && (row.Key == "horizon" || row.Key == "brokers") {
+			if !in.IsSetByName(row.Key) && (row.Key == "horizon" || row.Key == "brokers") {
 				return "" // the table's default does not apply to these
 			}
 			return strings.TrimSpace(in.Get(row.Key))

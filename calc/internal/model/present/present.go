@@ -65,7 +65,7 @@ func Of(a *core.Answer, unexplained bool, alive func() bool) *Log {
 		return &Log{Answer: *a}
 	}
 	// The age of a compacted or a tiered log says nothing about its local size.
-	ageGivesSize := age > 0 && l.Daily > 0 && !config.Compact && !config.TieredCopy() && !in.IsSet("backlog")
+	ageGivesSize := age > 0 && l.Daily > 0 && !config.Compact && !config.TieredCopy() && !in.IsSet(conf.Backlog)
 	switch {
 	case hasSize || ageGivesSize:
 		if !l.store(hasSize, age, unexplained) {

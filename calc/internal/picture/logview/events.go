@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
@@ -135,7 +136,7 @@ func (l *Log) Span() units.Millis {
 	band, steady := t.Band()
 	span := until
 	switch {
-	case l.source.Stored && !s.HorizonGiven() && !s.Input().IsSet("steps") && counts.Cleanings == 0 && counts.FirstDeletion != units.Never:
+	case l.source.Stored && !s.HorizonGiven() && !s.Input().IsSet(conf.Steps) && counts.Cleanings == 0 && counts.FirstDeletion != units.Never:
 		now := l.source.Now
 		span = now + max(2*(counts.FirstDeletion-now), min(l.timeFor(l.peak()), until), 2*s.Broker().RetentionCheckInterval)
 	case s.HorizonGiven() || !l.isEven() || l.Tiered() || len(s.Steps()) > 0 || present.Age(s.Input()) > 0:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/picture/svgtext"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/sim"
@@ -210,12 +211,12 @@ func (d *drawing) terms(y float64) {
 		position -= term.Bytes
 		d.brace("", left+1, right-1, y+6, -5)
 		forms := []string{fmt.Sprintf("reserved *%s*", size)}
-		switch term.Keys[0] {
-		case "segment.index.bytes":
+		switch conf.IDOf(term.Keys[0]) {
+		case conf.SegmentIndexBytes:
 			forms = []string{fmt.Sprintf("indexes *%s*", size), "indexes"} //text:yes
-		case "segment.bytes":
+		case conf.SegmentBytes:
 			forms = []string{fmt.Sprintf("+ one segment *%s*", size), "+ segment"} //text:yes
-		case "retention.bytes":
+		case conf.RetentionBytes:
 			forms = []string{"+ `retention.bytes` *" + size + "*", "+ *" + size + "*"} //text:no
 		}
 		left = max(left, taken)

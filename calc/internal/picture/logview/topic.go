@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/present"
 	"github.com/partsize/partsize/calc/internal/question/scan"
@@ -44,7 +45,7 @@ func NewStage(t, changed *Topic, alive func() bool) *Stage {
 		return s
 	}
 	s.Today = newLog(source, t.Surroundings)
-	if source.Basis == present.Illustrated && t.Simulated.Scenario.Input().IsSet("retention.bytes") { // the invented throughput selects no units
+	if source.Basis == present.Illustrated && t.Simulated.Scenario.Input().IsSet(conf.RetentionBytes) { // the invented throughput selects no units
 		s.Today.units = answer.UnitsOf(t.Simulated)
 	}
 	if changed != nil && changed.isDrawable() && source.Basis != present.None {
@@ -77,11 +78,11 @@ func (l *Log) Note() string {
 		note = fmt.Sprintf("Partition %s, as scanned. Segment boundaries are inferred.", core.Printable(source.Partition))
 	case !source.Stored:
 		return ""
-	case !in.IsSet("partition.size") && !in.IsSet("topic.size"):
+	case !in.IsSet(conf.PartitionSize) && !in.IsSet(conf.TopicSize):
 		note = "The size and the segment boundaries are inferred from the age."
 	case l.answer.Scenario.Log().Compact && source.Outlook == present.Continues:
 		note = "Segment boundaries are inferred, and the measured data counts as not cleaned yet."
-	case !in.IsSet("oldest.record") && !source.Undated:
+	case !in.IsSet(conf.OldestRecord) && !source.Undated:
 		note = "The ages and the segment boundaries are inferred from the size."
 	default:
 		note = "Segment boundaries are inferred."

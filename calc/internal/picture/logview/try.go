@@ -23,7 +23,7 @@ func (s *Stage) try(t, changed *Topic) {
 	s.opening = today.Opening()
 	isAtRisk := len(today.danger().Windows) > 0
 	addsRisk := !isAtRisk && !today.source.Stored && len(report.DangerOf(changed.Metadata).Windows) > 0
-	isScheduled := after.Input().IsSet("steps") || t.Simulated.Scenario.Input().IsSet("steps")
+	isScheduled := after.Input().IsSet(conf.Steps) || t.Simulated.Scenario.Input().IsSet(conf.Steps)
 	at := s.opening
 	keepsLosses := isAtRisk && after.Input().Value(conf.Steps) == t.Simulated.Scenario.Input().Value(conf.Steps)
 	if isScheduled && !keepsLosses || addsRisk { // scheduled changes and the check of the metadata count from the start

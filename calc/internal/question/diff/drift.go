@@ -53,10 +53,10 @@ func (r *Result) compareWithFiles(t, named *Topic, values []pullrequest.Declared
 func (s *state) with(values []pullrequest.Declared) *state {
 	other := *s
 	for _, v := range values { // their readers have validated them
-		switch v.Key {
-		case conf.Partitions.String():
+		switch conf.IDOf(v.Key) {
+		case conf.Partitions:
 			other.Partitions, _ = strconv.Atoi(v.Value)
-		case conf.ReplicationFactor.String():
+		case conf.ReplicationFactor:
 			other.Replication, _ = strconv.Atoi(v.Value)
 		default:
 			_ = other.input.Set(v.Key, v.Value)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -47,10 +48,10 @@ func (t *Topic) compactsLess() bool {
 
 // delaysCleaning reports whether a change of a setting can make the log cleaner remove records later.
 func (s Setting) delaysCleaning() bool {
-	switch s.Key {
-	case "log.cleaner.enable":
+	switch conf.IDOf(s.Key) {
+	case conf.LogCleanerEnable:
 		return s.After == "false"
-	case "log.cleaner.threads", "log.cleaner.dedupe.buffer.size", "log.cleaner.io.buffer.size", "log.cleaner.io.buffer.load.factor":
+	case conf.LogCleanerThreads, conf.LogCleanerDedupeBufferSize, conf.LogCleanerIOBufferSize, conf.LogCleanerIOBufferLoadFactor:
 		return s.isLowered() // these are its resources
 	}
 	row, _, _ := core.SettingOf(s.Key)
@@ -138,7 +139,7 @@ func (r *Result) fillsAnyDisk() bool {
 // which may be in a file that was not read.
 func (r *Result) mayAdd() bool {
 	return r.losesStorage() || r.defaultsGrow() || r.addsToDisks() || slices.ContainsFunc(r.Topics, func(t Topic) bool {
-		isInherited := func(s Setting) bool { return t.before.input.IsSet(s.Key) && !t.after.input.IsSet(s.Key) }
+		isInherited := func(s Setting) bool { return t.before.input.IsSetByName(s.Key) && !t.after.input.IsSetByName(s.Key) }
 		return t.grows() || t.moreSegments() > 0 || slices.ContainsFunc(t.Settings, isInherited)
 	})
 }
@@ -244,12 +245,12 @@ func (r *Result) sizeGap(changed, others []*state) gap.Gap {
 func (s *state) isMoved() bool { return s.was != nil && moves(s.was, s) }
 
 func (s *state) lacksKeys() bool {
-	return s.log.Compact && !s.log.Delete && !s.input.IsSet("record.keys")
+	return s.log.Compact && !s.log.Delete && !s.input.IsSet(conf.RecordKeys)
 }
 
 // staysEndless reports whether nothing limits the topic, and that alone does not fail the change.
 func (s *state) staysEndless() bool {
-	return s.figure().Basis == Unbounded && !s.input.IsSet("record.keys") && (s.log.Compact || s.was.figure().Basis == Unbounded)
+	return s.figure().Basis == Unbounded && !s.input.IsSet(conf.RecordKeys) && (s.log.Compact || s.was.figure().Basis == Unbounded)
 }
 
 // settingsFor returns the settings that give some topics a size. Many topics share one, unless it would replace measured values.

@@ -210,7 +210,7 @@ func changedSettings(before, after *state) (all []Setting) {
 	add("partitions", strconv.Itoa(before.Partitions), strconv.Itoa(after.Partitions))
 	add("replication.factor", strconv.Itoa(before.Replication), strconv.Itoa(after.Replication))
 	for i, s := range comparedSettings {
-		isSet := before.input.IsSet(s.Key) || after.input.IsSet(s.Key)
+		isSet := before.input.IsSetByName(s.Key) || after.input.IsSetByName(s.Key)
 		switch {
 		case !isSet && (s.Group == core.Records || s.Group == core.Timestamps): // their defaults follow other settings, such as the Kafka version
 		case s.Broker && s.Group == core.Tiering && !before.log.RemoteStorage && !after.log.RemoteStorage:

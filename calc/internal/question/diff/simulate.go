@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -104,7 +105,7 @@ func (s *side) describing(topics []*state) *cluster.Description {
 
 // isSimulated reports whether a topic has a throughput, and either a horizon or a steady state to simulate.
 func (s *state) isSimulated(on *side) bool {
-	return s.HasThroughput() && !s.isUnsized && (on.Description.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet("record.keys"))
+	return s.HasThroughput() && !s.isUnsized && (on.Description.Horizon > 0 || !s.receivesData() || s.hasSizeLimit || s.hasTimeLimit || s.input.IsSet(conf.RecordKeys))
 }
 
 // sizeOf adds up the settled peaks of all replicas of some partitions. The result leaves room for differences.
@@ -152,7 +153,7 @@ func (r *Result) simulateGroup(s *side, topics []*state, isNew bool, progress fu
 	return states, sizes, nil
 }
 
-func (s *state) receivesData() bool { return !s.Produce.Zero() || s.input.IsSet("produce.series") }
+func (s *state) receivesData() bool { return !s.Produce.Zero() || s.input.IsSet(conf.ProduceSeries) }
 
 // addTo adds a topic's figure and its remote storage to a sum. The topic may be nil.
 func (s *state) addTo(sum *fit.Storage, figure units.Bytes) {

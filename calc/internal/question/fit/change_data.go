@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -54,7 +55,7 @@ func (f FromToday) cutRetention() (fact brief.Part) {
 			continue
 		}
 		own, during := t.Inputs()
-		if hasLimit := t.Log.RetentionBytes >= 0 || during != nil && during.IsSet("retention.bytes"); !hasLimit {
+		if hasLimit := t.Log.RetentionBytes >= 0 || during != nil && during.IsSet(conf.RetentionBytes); !hasLimit {
 			continue
 		}
 		if cut := cmp.Or(cutShortOf(during), cutShortOf(&own)); cut != nil && cut.Wanted-cut.Kept > most {

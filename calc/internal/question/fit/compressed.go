@@ -27,7 +27,7 @@ func Compressed(all *cluster.Description) (topics []CompressedTopic) {
 			continue
 		}
 		in := all.TopicInput(t)
-		if !in.IsSet("compression.ratio") {
+		if !in.IsSet(conf.CompressionRatio) {
 			continue
 		}
 		record := RecordOf(in)

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -32,7 +33,7 @@ type largestPartition struct {
 func (t changedSide) largestPartition(today *measured.Size, usedOnDisk units.Bytes) (_ largestPartition, isBounded bool) {
 	in := t.input
 	in.Reset("horizon")
-	if !in.HasThroughput() || in.IsSet("backlog") || in.IsSet("steps") || !explainsSize(t.size) {
+	if !in.HasThroughput() || in.IsSet(conf.Backlog) || in.IsSet(conf.Steps) || !explainsSize(t.size) {
 		return largestPartition{}, false
 	}
 	s, err := core.NewScenario(in)

@@ -73,7 +73,7 @@ func (t *Topic) Cut() Cut {
 	cut := CutOf(t.Disks.Scenario, o.Description, o.Selected, t.Disks.alive)
 	if t.change != nil {
 		cut.isCompared = true
-		if t.change.Loss == effect.Retained && cut.Topics[o.Selected].Loss != effect.Retained && t.answer.Scenario.Input().IsSet("steps") {
+		if t.change.Loss == effect.Retained && cut.Topics[o.Selected].Loss != effect.Retained && t.answer.Scenario.Input().IsSet(conf.Steps) {
 			return cut // that loss is a step's, and [AddSchedule] has its day
 		}
 		cut.Topics[o.Selected].Change = *t.change

@@ -51,7 +51,7 @@ func TopicsWithout(key string, sizeUnits format.Units, names []string, topics ..
 		}
 		if ms := topics[0].Value(conf.RetentionMs); ms > 0 && !topic.Compacted && slices.Equal(topic.Settings, []string{"retention.ms=" + ms.Text()}) {
 			topic.Settings, topic.Retention = nil, ms
-			if topic.Size != "" && topic.Throughput == "" && !topic.Varying && !topics[0].IsSet("retention.ms") { // a running topic need not have the default
+			if topic.Size != "" && topic.Throughput == "" && !topic.Varying && !topics[0].IsSet(conf.RetentionMs) { // a running topic need not have the default
 				topic.Retention = 0
 			}
 		}
@@ -125,8 +125,8 @@ func allTopics(units format.Units, topics []core.Input) explain.Topics {
 }
 
 func oneTopic(in core.Input) explain.Topic {
-	t := explain.Topic{Varying: in.IsSet("produce.series"), Partitions: in.Value(conf.Partitions), Replicas: in.Value(conf.ReplicationFactor)}
-	if !in.IsSet("partitions") && t.Replicas > 1 { // Kafka's default of one would read as a proposal
+	t := explain.Topic{Varying: in.IsSet(conf.ProduceSeries), Partitions: in.Value(conf.Partitions), Replicas: in.Value(conf.ReplicationFactor)}
+	if !in.IsSet(conf.Partitions) && t.Replicas > 1 { // Kafka's default of one would read as a proposal
 		t.Partitions = 0
 	}
 	t.Compacted, t.Settings = retentionOf(in)
@@ -185,7 +185,7 @@ func retentionOf(in core.Input) (compacted bool, settings []string) {
 	}
 	size, ok := in.Lookup(conf.RetentionBytes)
 	limited := ok && size >= 0
-	if in.IsSet("retention.ms") || !limited {
+	if in.IsSet(conf.RetentionMs) || !limited {
 		value := "-1"
 		if ms, ok := in.Lookup(conf.RetentionMs); ok && ms >= 0 {
 			value = ms.Text()

@@ -31,8 +31,8 @@ func suspectsAt(r *provider.Request) (all []Suspect) {
 	for i, t := range r.Topics {
 		unasked := keepOf(r, &t) == 0
 		s := Suspect{Name: t.Name, Input: r.Input(i)}
-		s.AnyTime = unasked && !t.Config.IsSet("retention.ms") && !s.Input.HasThroughput() // with one, the answer shows the default time
-		if unasked && !t.Config.IsSet("retention.bytes") {
+		s.AnyTime = unasked && !t.Config.IsSet(conf.RetentionMs) && !s.Input.HasThroughput() // with one, the answer shows the default time
+		if unasked && !t.Config.IsSet(conf.RetentionBytes) {
 			s.LimitOrigin = scenario.Inherited
 		}
 		all = append(all, s)
@@ -71,7 +71,7 @@ func AddDefaultLimit(d *brief.Draft, r *provider.Request, topic string) {
 		if topic != "" && t.Name != topic {
 			continue
 		}
-		if t.LimitOrigin == scenario.Inherited && r.Topics[i].Config.IsSet("retention.ms") && IsCutBySize(t.Input, t.Input.HasThroughput()) {
+		if t.LimitOrigin == scenario.Inherited && r.Topics[i].Config.IsSet(conf.RetentionMs) && IsCutBySize(t.Input, t.Input.HasThroughput()) {
 			if len(r.Topics) == 1 {
 				t.Name = ""
 			}

@@ -17,7 +17,7 @@ import (
 // cutOf returns how a size limit ends the retention time that the user has specified for a topic, or nil if it does not.
 func cutOf(r *provider.Request, topic int) *brief.CutShort {
 	in := r.Input(topic)
-	if !r.Topics[topic].Config.IsSet("retention.ms") || !in.HasThroughput() {
+	if !r.Topics[topic].Config.IsSet(conf.RetentionMs) || !in.HasThroughput() {
 		return nil
 	}
 	s, err := core.NewScenario(in)
@@ -110,7 +110,7 @@ func IsCutByDefault(r *provider.Request) bool {
 
 // cutByDefault is [cutOf] for the service's default size limit.
 func cutByDefault(r *provider.Request, topic int) *brief.CutShort {
-	if t := &r.Topics[topic]; t.Config.IsSet("retention.bytes") || keepOf(r, t) != 0 {
+	if t := &r.Topics[topic]; t.Config.IsSet(conf.RetentionBytes) || keepOf(r, t) != 0 {
 		return nil
 	}
 	return cutOf(r, topic)
@@ -128,7 +128,7 @@ func SetsUnreachedLimit(r provider.Request, f provider.Fix) bool {
 			continue
 		}
 		largest, isBounded := changedSide{input: r.Input(i)}.largestPartition(nil, 0)
-		if !t.Config.IsSet("retention.ms") || !isBounded || largest.within(largest.simulated.Log().RetentionMs) >= size {
+		if !t.Config.IsSet(conf.RetentionMs) || !isBounded || largest.within(largest.simulated.Log().RetentionMs) >= size {
 			return false
 		}
 		isSet = true

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
@@ -48,7 +49,7 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 	if remote := outcome.Remote(a); remote.Bytes > 0 {
 		table.Rows = append(table.Rows, []string{explain.RemoteLabel(remote), size(remote.Bytes), "for the whole topic"})
 	}
-	if !answer.StatesAge() && !a.Scenario.Input().IsSet("steps") {
+	if !answer.StatesAge() && !a.Scenario.Input().IsSet(conf.Steps) {
 		if roll, known := t.roll(); known && !t.asksForRoll(answer) {
 			table.Add("A segment rolls", explain.Age(roll.After), fmt.Sprintf("after its first record, at %s", roll.Key))
 		}
@@ -60,7 +61,7 @@ func (t *Topic) figures(answer *why.Answer) layout.Table {
 // roll returns when a segment rolls, if the user has set what decides that, and asks about no disk or measurement.
 func (t *Topic) roll() (roll explain.Rolls, known bool) {
 	s, log := t.answer.Scenario, t.answer.Scenario.Log()
-	isAsked := t.Worst.Size == 0 && !t.IsObserved() && (t.input.Specifies("segment.bytes") || t.input.Specifies("segment.ms"))
+	isAsked := t.Worst.Size == 0 && !t.IsObserved() && (t.input.Specifies(conf.SegmentBytes) || t.input.Specifies(conf.SegmentMs))
 	if rolls := t.answer.Timeline.Counts().RollsBy; !isAsked || !limit.IsEven(s) || log.SegmentJitterMs > 0 || len(rolls) != 1 {
 		return roll, false
 	}
@@ -79,7 +80,7 @@ func (t *Topic) roll() (roll explain.Rolls, known bool) {
 // asksForRoll reports whether the roll time leads in place of the peak: the input sets the segments, and nothing about retention.
 func (t *Topic) asksForRoll(answer *why.Answer) bool {
 	peak, isPeak := answer.Headline.Fact.(explain.Peak)
-	if !isPeak || peak.Growth != explain.Settled || !t.input.HasThroughput() || keyset.AboutSize.Any(t.answer.Scenario.Input().IsSet) {
+	if !isPeak || peak.Growth != explain.Settled || !t.input.HasThroughput() || keyset.AboutSize.Any(t.answer.Scenario.Input().IsSetByName) {
 		return false
 	}
 	_, known := t.roll()
@@ -157,7 +158,7 @@ func (t *Topic) Stay() string {
 	_, isPeak := d.Answer().Headline.Fact.(explain.Peak)
 	fact := stay{LongestStay(t.answer, t.Disks.Scenario.Offer().Service), log.RetentionMs}
 	byTime := log.Delete && !log.Compact && !log.RemoteStorage && 0 < fact.retention && fact.retention < fact.longest && !outcome.LimitedBySize(t.answer)
-	if !isPeak || !byTime || t.answer.Timeline.Counts().Deletions == 0 || t.answer.Scenario.Input().IsSet("steps") {
+	if !isPeak || !byTime || t.answer.Timeline.Counts().Deletions == 0 || t.answer.Scenario.Input().IsSet(conf.Steps) {
 		return ""
 	}
 	byAge := brief.Draft{Units: t.Disks.Units}

@@ -296,7 +296,7 @@ func shownLife(a *core.Answer) units.Millis {
 // shortestStay returns the time that a size limit keeps at the highest throughput, or nil if that is not below the longest stay. With
 // growth, records stay longest at the start. With a peak, a new limit may not shorten the longest stay at all.
 func shortestStay(w brief.Words, s core.Scenario, fix conf.Edits) brief.Part {
-	grows := s.Input().IsSet("produce.growth")
+	grows := s.Input().IsSet(conf.ProduceGrowth)
 	if !grows && (fix.Get("retention.bytes") == "" || !why.Varies(s)) {
 		return nil
 	}

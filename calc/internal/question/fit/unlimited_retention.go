@@ -68,7 +68,7 @@ func growthPerDay(p *cluster.Profile, horizon units.Millis) units.Bytes {
 
 // changesPace reports whether the daily writes of a partition change for good. The steps that create a topic or change its throughput become a series.
 func changesPace(in core.Input) bool {
-	return in.IsSet("produce.series") || in.IsSet(usage.LoadKey) || cluster.GrowthOf(in) != 0
+	return in.IsSet(conf.ProduceSeries) || in.IsSetByName(usage.LoadKey) || cluster.GrowthOf(in) != 0
 }
 
 func keepsForever(log sim.LogConfig) bool {

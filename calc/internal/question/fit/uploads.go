@@ -78,7 +78,7 @@ func (u *Uploads) AddTo(d *brief.Draft) {
 // whatever the quota, so smaller segments can do that.
 func (d Disks) slowsUploads(name string, in core.Input, change conf.Edits) bool {
 	rolls := func(p conf.Edit) bool { return p.SetsUnnamed(conf.SegmentBytes, conf.SegmentMs) }
-	if !in.IsSet(upload.QuotaKey) || !slices.ContainsFunc(change, rolls) {
+	if !in.IsSetByName(upload.QuotaKey) || !slices.ContainsFunc(change, rolls) {
 		return false
 	}
 	if len(d.Scenario.Input.Topics)+len(d.Scenario.Input.Files) > 0 {

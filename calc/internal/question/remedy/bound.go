@@ -48,7 +48,7 @@ func (v *verifier) attemptAtBound(settings conf.Edits, b *bound) *Fix {
 
 // hasOnlyBounds reports whether the topic has neither a throughput nor scheduled changes.
 func (s *Search) hasOnlyBounds() bool {
-	return outcome.IsExample(s.Simulated) && !s.Simulated.Scenario.Input().IsSet("steps")
+	return outcome.IsExample(s.Simulated) && !s.Simulated.Scenario.Input().IsSet(conf.Steps)
 }
 
 // atBound returns an option with smaller segments. Under a size limit, they can delete records within the retention time.

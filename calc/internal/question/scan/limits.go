@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
@@ -104,9 +105,9 @@ func (m *model) assumptions() []core.Assumption {
 	all := []core.Assumption{}
 	add := func(key, value, why string) { all = append(all, core.Assumption{Key: key, Value: value, Why: why}) }
 	// about adds an assumption that names the topics to which it applies. It matters only for those with replicas and traffic.
-	about := func(key, value, why string, condition func(*topic) bool) {
+	about := func(key conf.ID, value, why string, condition func(*topic) bool) {
 		if list := m.topicsWhere(func(t *topic) bool { return t.logs > 0 && t.rate.Mean > 0 && condition(t) }); list != "" {
-			add(key, value, fmt.Sprintf(why, list))
+			add(key.String(), value, fmt.Sprintf(why, list))
 		}
 	}
 	if len(m.dirs) == 0 { // then there is no forecast
@@ -118,26 +119,26 @@ func (m *model) assumptions() []core.Assumption {
 	for _, text := range append(changes, dips...) {
 		add("topic.produce", "", text)
 	}
-	about("retention.ms", "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool {
+	about(conf.RetentionMs, "", "An application deletes the records of %s, and goes on doing so.", func(t *topic) bool {
 		return t.estimate.IsPurged() && t.Name != estimate.ShareStateTopic
 	})
-	about("retention.ms", "", "Kafka goes on pruning %s.", func(t *topic) bool { return t.estimate.IsPurged() && t.Name == estimate.ShareStateTopic })
+	about(conf.RetentionMs, "", "Kafka goes on pruning %s.", func(t *topic) bool { return t.estimate.IsPurged() && t.Name == estimate.ShareStateTopic })
 	// UnseenMargin is in thousandths.
-	about("topic.produce", "", "The throughput may be "+strconv.Itoa(traffic.UnseenMargin/10)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
-	about("record.value", "1KiB", "The scan saw no record of %s, so the record size is a guess.",
+	about(conf.TopicProduce, "", "The throughput may be "+strconv.Itoa(traffic.UnseenMargin/10)+" %% lower or higher for %s, with under a day of history.", m.hasMargin)
+	about(conf.RecordValue, "1KiB", "The scan saw no record of %s, so the record size is a guess.",
 		func(t *topic) bool { return t.rate.Source == estimate.RecordCount })
-	about("topic.produce", "", "The throughput of %s was not measured, and is a guess from the size.",
+	about(conf.TopicProduce, "", "The throughput of %s was not measured, and is a guess from the size.",
 		func(t *topic) bool { return t.rate.Source == estimate.StoredSize })
 	// The key count of a compacted topic is assumed unless the user has set it. The three cases follow: the log shows that keys repeat, it
 	// shows that they do not, or it is too young to show either.
 	compacted := func(t *topic) bool { return t.planned.log.Compact && t.keyBytes == 0 }
-	about("record.keys", "", "The key count does not grow in %s. Set TOPIC:topic.keys if you know it.",
+	about(conf.RecordKeys, "", "The key count does not grow in %s. Set TOPIC:topic.keys if you know it.",
 		func(t *topic) bool { return compacted(t) && t.keysRepeat() })
-	about("record.keys.distribution", "unique", "Compaction has removed little from %s, so the peak takes every key as new.",
+	about(conf.RecordKeysDistribution, "unique", "Compaction has removed little from %s, so the peak takes every key as new.",
 		func(t *topic) bool { return compacted(t) && !t.keysRepeat() && !t.guessesKeys })
-	about("record.keys", "", "The first compaction of %s is still to come, so the key count is unknown and decides no verdict.",
+	about(conf.RecordKeys, "", "The first compaction of %s is still to come, so the key count is unknown and decides no verdict.",
 		func(t *topic) bool { return t.guessesKeys })
-	about("retention.ms", "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
+	about(conf.RetentionMs, "", "The retention of %s is unknown. The peak uses the age of the oldest segment, or no limit if none was deleted.",
 		func(t *topic) bool { return !t.planned.timeKnown && t.planned.log.Delete })
 	// Kafka reports only the capacity and the free space of a log directory. A mount point from df proves a shared volume, but only within
 	// one broker.

@@ -3,6 +3,7 @@ package scan
 import (
 	"fmt"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/present"
@@ -109,10 +110,10 @@ func (t *topic) configUnder(s core.Scenario) config {
 	c, in := t.today, s.Input()
 	c.log = s.Log()
 	c.broker = s.Broker()
-	if in.IsSet("retention.ms") {
+	if in.IsSet(conf.RetentionMs) {
 		c.timeKnown, c.policyKnown = true, true
 	}
-	if !in.IsSet("cleanup.policy") {
+	if !in.IsSet(conf.CleanupPolicy) {
 		c.log.Compact, c.log.Delete = t.today.log.Compact, t.today.log.Delete
 	}
 	return c

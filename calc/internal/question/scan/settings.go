@@ -184,8 +184,8 @@ func (t *topic) setRates(metrics *int64, settings conf.Edits) {
 	hasRecordSize := false
 	for _, s := range settings {
 		alone, _ := core.Alone(s.Key, s.Value) // readSettings has checked it
-		switch s.Key {
-		case "topic.produce", "produce":
+		switch conf.IDOf(s.Key) {
+		case conf.TopicProduce, conf.Produce:
 			rate := alone.Value(conf.TopicProduce)
 			if s.Sets(conf.Produce) {
 				rate = alone.Value(conf.Produce)
@@ -195,11 +195,11 @@ func (t *topic) setRates(metrics *int64, settings conf.Edits) {
 			if s.Sets(conf.Produce) { // it is per partition
 				given.Mean = scaled(given.Mean, count, 1)
 			}
-		case "topic.keys":
+		case conf.TopicKeys:
 			keys = (alone.Value(conf.TopicKeys) + int64(count) - 1) / int64(count) // rounded up
-		case "record.keys":
+		case conf.RecordKeys:
 			keys = alone.Value(conf.RecordKeys)
-		case "record.value":
+		case conf.RecordValue:
 			recordBytes = max(alone.Value(conf.RecordValue), 0) // a null value has no bytes
 			hasRecordSize = true
 		}

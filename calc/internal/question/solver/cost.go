@@ -59,7 +59,7 @@ func (de *describer) addCost(r *Solution, a *search.Attempt) {
 	}
 	total := storage.Total(p.Input().Prices, p.Input().BilledBy)
 	r.Cost, r.cost = costForPrograms(storage, total), shownCost{total, itemize(total)}
-	if in := storage.Settings; storage.Remote.Bytes > 0 && !in.IsSet("remote.price") {
+	if in := storage.Settings; storage.Remote.Bytes > 0 && !in.IsSet(conf.RemotePrice) {
 		why := "No price per GiB-month was specified for remote storage. This one is in US dollars."
 		if storage.LacksRemotePrice(p.Input().BilledBy) {
 			why = "Only the JSON uses this price. It is not that of the service."
@@ -124,7 +124,7 @@ func (s *sheet) remoteLine(w *search.Workload) Line {
 	perGiB, in := storage.RemotePrice()
 	in = cmp.Or(in, s.problem.Input().Prices.Currency)
 	cost, price := money.Text(money.Total(storage.RemoteCents()), in), money.Price(perGiB, in)
-	if !storage.Settings.IsSet("remote.price") { // the default is only a guess
+	if !storage.Settings.IsSet(conf.RemotePrice) { // the default is only a guess
 		cost, price = roughDollars(storage.RemoteCents()), "$"+textfmt.Decimal(perGiB, 9)
 	}
 	if !storage.LacksRemotePrice(s.problem.Input().BilledBy) {
@@ -142,7 +142,7 @@ func (s *sheet) remoteGrowth(w *search.Workload) string {
 			if cluster.RemoteSizeOf(p).Until == 0 {
 				continue
 			}
-			if in := p.Scenario.Input(); in.IsSet("steps") || slices.ContainsFunc(keyset.Curve, in.IsSet) {
+			if in := p.Scenario.Input(); in.IsSet(conf.Steps) || slices.ContainsFunc(keyset.Curve, in.IsSetByName) {
 				return "still growing"
 			}
 			daily = intmath.Add(daily, p.Scenario.MostBytes(units.Day))

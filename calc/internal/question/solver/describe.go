@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -302,7 +303,7 @@ func (de *describer) addAssumptions(r *Solution, a *search.Attempt) {
 }
 
 func hasGrowth(w *search.Workload) bool {
-	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Scenario.Input().IsSet("produce.growth") })
+	return slices.ContainsFunc(w.Profiles, func(p cluster.Profile) bool { return p.Scenario.Input().IsSet(conf.ProduceGrowth) })
 }
 
 // chartOf returns the usage of the fullest log directory over time, as that of a whole broker that is as full.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -104,21 +105,21 @@ func (dr *drafter) decidingAssumptions(w *search.Workload, c *clusterSum) (setti
 	p := dr.problem
 	for _, a := range dr.solution.Assumed {
 		var decides bool
-		switch a.Key {
-		case "replication.factor": // Kafka's default is 1, and the usual 3 needs three times the space
+		switch conf.IDOf(a.Key) {
+		case conf.ReplicationFactor: // Kafka's default is 1, and the usual 3 needs three times the space
 			decides = a.Value == "1" && !p.LimitsByTime() && !p.OrdersNothing()
-		case "brokers": // the limit is a share of all disks together
+		case conf.Brokers: // the limit is a share of all disks together
 			decides = p.LimitsBySpace() && p.Service().PerBroker()
-		case "retention.ms": // only if no topic has a retention setting
+		case conf.RetentionMs: // only if no topic has a retention setting
 			decides = p.Adjustments().DefaultRetention
-		case "partitions": // a topic that is created from its file gets num.partitions
+		case conf.Partitions: // a topic that is created from its file gets num.partitions
 			fromFile := a.Value != "1" && p.Input().HasFiles
 			decides = p.CountsAtSolvedLimit() || p.SolvesThroughLimits() || fromFile || slices.ContainsFunc(c.topics, c.growsWithPartitions)
-		case "topic.produce": // of a compacted topic; an empty value says that a topic has none
+		case conf.TopicProduce: // of a compacted topic; an empty value says that a topic has none
 			decides = p.AssumesWrites() && a.Value != ""
-		case "record.value": // it multiplies a throughput in records per second
+		case conf.RecordValue: // it multiplies a throughput in records per second
 			decides = !fit.IgnoresRecordSize(w.Workload)
-		case "topic.peak.hours":
+		case conf.TopicPeakHours:
 			decides = true
 		}
 		if decides && a.Key == "topic.produce" && len(p.Topics().Topics) > 1 { // the others have their own

@@ -136,7 +136,7 @@ func (dr *drafter) withoutDefaultTotal(solved map[string]int64) (config map[stri
 	}
 	t := &p.Topics().Topics[p.Varied()[0]]
 	in := p.Topics().TopicInput(t)
-	if in.IsSet("retention.ms") && !p.Service().IsDefault(t, "retention.ms") {
+	if in.IsSet(conf.RetentionMs) && !p.Service().IsDefault(t, "retention.ms") {
 		return solved, false
 	}
 	if solved["retention.ms"] != int64(in.Value(conf.RetentionMs)) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -51,7 +52,7 @@ func addIncludedGrowth(d *brief.Draft, a *search.Attempt) {
 func (dr *drafter) addWithoutLocalRetention(d *brief.Draft) {
 	p := dr.problem
 	hasOne := func(i int) bool {
-		return p.Topics().TopicInput(&p.Topics().Topics[i]).IsSet("local.retention.ms")
+		return p.Topics().TopicInput(&p.Topics().Topics[i]).IsSet(conf.LocalRetentionMs)
 	}
 	if dr.solution.headline.value.Sought != brief.LocalRetention || slices.ContainsFunc(p.Varied(), hasOne) {
 		return

@@ -187,7 +187,7 @@ func lacksLocalRetention(a *search.Attempt) (largest *cluster.Topic) {
 		next += max(described.Count, 1)
 		p := &a.Workload.Profiles[t.Profiles[0]]
 		in, size := p.Scenario.Input(), p.Peak*units.Bytes(len(t.Profiles))
-		hasLocalLimit := in.IsSet("local.retention.ms") || in.IsSet("local.retention.bytes")
+		hasLocalLimit := in.IsSet(conf.LocalRetentionMs) || in.IsSet(conf.LocalRetentionBytes)
 		uploads := new(p.Scenario.Log()).TieredCopy() && p.Rate > 0
 		if freed := fit.FreedByTiering(size, p.Scenario.Log().RetentionMs); uploads && !hasLocalLimit && freed > most {
 			largest, most = described, freed

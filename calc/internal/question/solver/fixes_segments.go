@@ -32,7 +32,7 @@ func belowSegment(a *search.Attempt) (topics []*cluster.Topic) {
 
 // segmentFor returns a segment size of at most a quarter of a size limit, or else the smallest that is accepted.
 func segmentFor(a *search.Attempt, limit units.Bytes) units.Bytes {
-	least, _ := a.ServiceBounds("segment.bytes")
+	least, _ := a.ServiceBounds(conf.SegmentBytes)
 	// The shift rounds down to a power of two: a limit of 100 MiB gives 16 MiB.
 	return max(units.Bytes(1)<<(bits.Len64(uint64(limit/4)|1)-1), least, units.MiB)
 }

@@ -43,7 +43,7 @@ func (ad *adviser) cuttableTopics() (all []cuttable) {
 		if c.key == "" || limit.IsForever(c.retention) || !p.Written(t) || !p.MayCut(t) || cluster.RetentionAssumed(t) || slices.Contains(paused, t.Name) {
 			continue
 		}
-		c.isGiven = in.IsSet(c.key) && !p.Service().IsDefault(t, c.key)
+		c.isGiven = in.IsSetByName(c.key) && !p.Service().IsDefault(t, c.key)
 		if p.BrokersAreOpen() { // more brokers can share any total, so only the largest replica counts
 			for _, k := range w.Topics[first].Profiles {
 				c.bytes = max(c.bytes, w.Profiles[k].Peak)

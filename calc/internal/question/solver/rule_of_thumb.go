@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
@@ -122,7 +123,7 @@ func productOf(p *cluster.Profile, horizon units.Millis, replicas int64) units.B
 	}
 	amount, per := int64(p.Rate), units.Second
 	// p.Rate is rounded to whole bytes per second. A constant rate in bytes has an exact ratio, such as 400 GB per day.
-	if rate := p.Scenario.Rate(); !rate.Records() && !p.Scenario.Input().IsSet("produce.series") {
+	if rate := p.Scenario.Rate(); !rate.Records() && !p.Scenario.Input().IsSet(conf.ProduceSeries) {
 		amount, per = rate.Ratio()
 	}
 	return units.Bytes(min(intmath.MulDiv(amount, intmath.MulDiv(int64(ms), replicas, 1), int64(per)), most))
@@ -141,7 +142,7 @@ func reasonFor(p *cluster.Profile, difference units.Bytes) string {
 		return "uploads"
 	case difference < 0 && size >= 0: // the size limit deletes before the retention time ends
 		return "size_limit"
-	case slices.ContainsFunc(keyset.Curve, in.IsSet):
+	case slices.ContainsFunc(keyset.Curve, in.IsSetByName):
 		return "traffic"
 	case difference < 0 && p.Growing: // the simulation ends before the log has its full size
 		return "horizon"

@@ -67,12 +67,12 @@ func (j job) neededLimits(p *problem.Problem) (counts, limits conf.Edits) {
 		return nil, nil // the answer is then for the default limits, and asks for others
 	}
 	req, _ := p.Service().Request(p.Topics()) // the scenario has validated the options
-	_, most := search.BoundsOf(req, "retention.bytes")
+	_, most := search.BoundsOf(req, conf.RetentionBytes)
 	assumed := cluster.ChoicesOf(p.Topics()).Partitions
 	for _, i := range timed {
 		t, size := &p.Topics().Topics[i], sizes[i]
 		// A throughput per partition or a skew would not be divided evenly among more partitions.
-		if in := p.Topics().TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet("produce") && !in.IsSet("skew") {
+		if in := p.Topics().TopicInput(t); size > most && assumed[t.Name] > 0 && !in.IsSet(conf.Produce) && !in.IsSet(conf.Skew) {
 			usable := p.Units().DownAsSetting(most) // the limit is rounded up as it is printed
 			times := intmath.MulDivUp(int64(size), 1, int64(usable))
 			size = units.Bytes(intmath.MulDivUp(int64(size), 1, times))

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -78,7 +79,7 @@ func (de *describer) noteWhatIsIncluded(r *Solution, a *search.Attempt) {
 	}
 	// Only with record.keys does the simulated log cleaner remove records. Without it, the size does not rest on a cleaner that keeps up.
 	if slices.ContainsFunc(a.Workload.Profiles, func(p cluster.Profile) bool {
-		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet("record.keys")
+		return p.Scenario.Log().Compact && p.Scenario.Input().IsSet(conf.RecordKeys)
 	}) {
 		r.Notes = append(r.Notes, "The log cleaner is assumed to keep up, and to clean one log at a time.")
 	}

@@ -58,10 +58,10 @@ func (u solvedRetention) state(de *describer, r *Solution, a *search.Attempt) {
 			tiered = append(tiered, t.Name)
 		}
 	}
-	timeKey, sizeKey := "retention.ms", "retention.bytes"
+	timeKey, sizeKey := conf.ID(conf.RetentionMs), "retention.bytes"
 	r.headline.value = brief.Solved{Sought: brief.Retention, Time: a.Retention}
 	if len(tiered) == len(p.Varied()) {
-		timeKey, sizeKey = "local.retention.ms", "local.retention.bytes"
+		timeKey, sizeKey = conf.LocalRetentionMs, "local.retention.bytes"
 		r.headline.value.Sought = brief.LocalRetention
 	}
 	// The search may have raised a default retention.ms to the local one, and the user must do the same.

@@ -190,7 +190,7 @@ func (u solvedThroughput) inOtherTerms(a *search.Attempt, rate measured.PerDay) 
 	}
 	topic := &a.Workload.Profiles[a.Workload.Topics[0].Profiles[0]].Scenario
 	switch record := fit.RecordOf(topic.Input()); {
-	case topic.Input().IsSet("record.value"):
+	case topic.Input().IsSet(conf.RecordValue):
 		return []brief.Part{brief.InRecords(intmath.MulDiv(int64(rate), 1000, max(topic.Batch().MilliBytesPerRecord, 1)))}
 	case record.Compressed < record.Plain:
 		plain := measured.PerDay(intmath.MulDiv(int64(rate), record.Plain, max(record.Compressed, 1)))

@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -69,7 +70,7 @@ func (t *Topic) peakCause() []brief.Part {
 		}
 		// Someone who enters tombstones asks how long they stay. If that is too long, a warning has their age.
 		keys, cleaner, _ := t.Cleaner()
-		if cleaner.OldestTombstone > 0 && t.oldTombstones() == nil && !tooFull && !t.Log.Delete && t.isSet("record.keys") {
+		if cleaner.OldestTombstone > 0 && t.oldTombstones() == nil && !tooFull && !t.Log.Delete && t.isSet(conf.RecordKeys) {
 			return []brief.Part{explain.AfterCompaction{Live: keys.LiveBytes, Tombstones: cleaner.OldestTombstone, Retention: t.Log.DeleteRetentionMs}}
 		}
 		return []brief.Part{explain.CompactedPeak{Clean: at.Clean, Dirty: at.Log - at.Clean, Replaced: at.AwaitingAllocated}}

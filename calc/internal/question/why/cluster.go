@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -46,7 +47,7 @@ func NewCluster(d *cluster.Description, unknown cluster.UnknownRates, disks Disk
 // deletions. Otherwise it returns nil, which saves resolving every topic of a large cluster.
 func (c *Cluster) ifDelayed(t *cluster.Topic) *Topic {
 	in, log := cluster.InputOf(c.Description, t), cluster.LogOf(c.Description, t)
-	if !log.RemoteStorage && !log.Compact && !in.IsSet("timestamp.shift") && !in.IsSet("steps") {
+	if !log.RemoteStorage && !log.Compact && !in.IsSet(conf.TimestampShift) && !in.IsSet(conf.Steps) {
 		return nil
 	}
 	s, err := core.NewScenario(in)
@@ -111,7 +112,7 @@ func (c *Cluster) unlimited() *Finding {
 	}
 	fact := explain.NeverDeleted{Topics: cluster.TopicList(cluster.NamesOf(endless))}
 	a := headlineOnly(Disk, fact)
-	if slices.ContainsFunc(endless, func(t *cluster.Topic) bool { return cluster.InputOf(c.Description, t).IsSet("steps") }) {
+	if slices.ContainsFunc(endless, func(t *cluster.Topic) bool { return cluster.InputOf(c.Description, t).IsSet(conf.Steps) }) {
 		a.Headline.Fact, a.explainer = explain.AfterSteps{Fact: fact}, fact
 	}
 	if c.Unknown.Limited == nil && !c.Unknown.NothingKnown() {
@@ -151,7 +152,7 @@ func (c *Cluster) perRate() *Finding {
 			return nil
 		}
 		sum.Topics += count
-		sum.Grows = sum.Grows || in.IsSet("produce.growth")
+		sum.Grows = sum.Grows || in.IsSet(conf.ProduceGrowth)
 		sum.Bytes = intmath.Add(sum.Bytes, outcome.Times(one.Bytes, int64(count)))
 		sum.Segments = intmath.Add(sum.Segments, outcome.Times(one.Segments, int64(count)))
 	}

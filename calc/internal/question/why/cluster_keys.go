@@ -1,6 +1,7 @@
 package why
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
@@ -16,7 +17,7 @@ func (c *Cluster) keyBounds() *Finding {
 	all := explain.KeysOfCluster{Rate: megabytePerSecond}
 	for _, t := range c.Unknown.Open {
 		in := cluster.InputOf(c.Description, t)
-		if !c.isCompacted(t) || !in.IsSet("record.keys") {
+		if !c.isCompacted(t) || !in.IsSet(conf.RecordKeys) {
 			return nil
 		}
 		bound, rate, ok := keyBound(in)

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/wording/explain"
@@ -30,7 +31,7 @@ func (t *Topic) retentionIgnored() *Finding {
 	if keys == nil {
 		return nil
 	}
-	asked := t.Log.RetentionMs >= 0 && t.Log.RetentionMs <= limit.Forever && t.Typed("retention.ms") || t.Log.RetentionBytes >= 0 && t.Typed("retention.bytes")
+	asked := t.Log.RetentionMs >= 0 && t.Log.RetentionMs <= limit.Forever && t.Typed(conf.RetentionMs) || t.Log.RetentionBytes >= 0 && t.Typed(conf.RetentionBytes)
 	// A broker's retention is meant for its other topics, and matters only if this one keeps growing.
 	return warningIf(ofTopic || t.Growth != outcome.GrowthEnds, explain.RetentionIgnored{Keys: keys}).leadsIf(asked, Size)
 }
@@ -114,7 +115,7 @@ func (t *Topic) compactedSize() *Finding {
 	}
 	fact := explain.CompactedSize{Measured: t.measuredSize(), Average: s.Bytes / units.Bytes(t.scenario().Partitions()), Roll: t.roll()}
 	fact.MinLag = t.Log.MinCompactionLagMs
-	fact.KeysKnown = t.isSet("record.keys")
+	fact.KeysKnown = t.isSet(conf.RecordKeys)
 	fact.Keys = t.keySizes()
 	var active units.Bytes
 	for _, size := range s.Sizes {
@@ -133,11 +134,11 @@ func (t *Topic) uncompacted() *Finding {
 	if !t.onlyCompacted() || t.hasRate() {
 		return nil
 	}
-	fact := explain.Uncompacted{Roll: t.roll(), MinLag: log.MinCompactionLagMs, Tombstones: -1, KeysKnown: t.isSet("record.keys")}
+	fact := explain.Uncompacted{Roll: t.roll(), MinLag: log.MinCompactionLagMs, Tombstones: -1, KeysKnown: t.isSet(conf.RecordKeys)}
 	if log.MaxCompactionLagMs > limit.Forever {
 		fact.DirtyRatio = log.MinCleanableRatio
 	}
-	if t.Typed("delete.retention.ms") {
+	if t.Typed(conf.DeleteRetentionMs) {
 		fact.Tombstones = log.DeleteRetentionMs
 	}
 	a := t.ofSettings(Age, fact)

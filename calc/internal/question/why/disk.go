@@ -1,6 +1,7 @@
 package why
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -114,7 +115,7 @@ func (t *Topic) overrun() *Finding {
 	if fact.Scope == explain.OfTopic && !t.tooFull() {
 		fact.Within = t.highestWithin(fact.Rate)
 	}
-	if !t.isSet("partitions") && t.Worst.Peak < t.Worst.Size/2 && t.placed().OtherTopics == 0 && t.Worst.Failure == usage.NoFailure {
+	if !t.isSet(conf.Partitions) && t.Worst.Peak < t.Worst.Size/2 && t.placed().OtherTopics == 0 && t.Worst.Failure == usage.NoFailure {
 		fact.Partitions = intmath.MulDivUp(int64(t.Worst.Size), 1, int64(t.onDisk(l.Replica)))
 	}
 	a := say(Disk, fact).about(sizeLimit)

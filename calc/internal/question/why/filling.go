@@ -1,6 +1,7 @@
 package why
 
 import (
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/model/outcome"
 	"github.com/partsize/partsize/calc/internal/model/usage"
@@ -89,7 +90,7 @@ func (t *Topic) limitPerPartition() *Finding {
 		return nil
 	}
 	fitting := int64(max(0, l.Dir.Size-l.Dir.Others-1) / t.onDisk(l.Replica))
-	if !l.ExceedsDisk() && t.isSet("partitions") && fitting >= 2*l.Dir.Replicas {
+	if !l.ExceedsDisk() && t.isSet(conf.Partitions) && fitting >= 2*l.Dir.Replicas {
 		return nil
 	}
 	fact := explain.LimitPerPartition{SizeLimit: l, Disk: t.sizedDisk(0).Disk, Formula: limit.Formula(t.Log), TooMany: fitting + 1}

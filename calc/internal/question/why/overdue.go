@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -11,7 +12,7 @@ import (
 
 // overdue answers for a listing whose oldest closed segments have outlasted the retention time that was specified.
 func (t *Topic) overdue() *Finding {
-	if !t.expiresByTime() || !t.isSet("retention.ms") || t.Log.Compact || t.Log.RemoteStorage || t.isSet("measured.retention.ms") || t.hasSteps() {
+	if !t.expiresByTime() || !t.isSet(conf.RetentionMs) || t.Log.Compact || t.Log.RemoteStorage || t.isSet(conf.MeasuredRetentionMs) || t.hasSteps() {
 		return nil
 	}
 	check := t.scenario().Broker().RetentionCheckInterval

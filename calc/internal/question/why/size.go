@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -61,10 +62,10 @@ func (t *Topic) withinLimits() *Finding {
 	if t.hasRate() && t.hasDisk() || t.tooFull() || t.deletedEarly().mayLead() {
 		return nil
 	}
-	fact := explain.WithinLimits{Measured: t.measuredSize(), Limits: l, PerPartition: t.replicas() > 1 && !t.Typed("partition.size")}
+	fact := explain.WithinLimits{Measured: t.measuredSize(), Limits: l, PerPartition: t.replicas() > 1 && !t.Typed(conf.PartitionSize)}
 	largest := slices.Max(s.Sizes)
 	atLimit := largest >= l.Limit-l.Limit/100
-	if largest-largest/10 > l.Replica || !atLimit && !(fact.PerPartition && t.Typed("topic.size") && fact.Measured > l.Limit) {
+	if largest-largest/10 > l.Replica || !atLimit && !(fact.PerPartition && t.Typed(conf.TopicSize) && fact.Measured > l.Limit) {
 		return nil
 	}
 	return headlineOnly(Size, fact).about(sizeLimit)
@@ -113,7 +114,7 @@ func (t *Topic) Today() (usage.Part, bool) {
 
 // peakAsMeasured returns the peak of a simulation in the scope of the measured size.
 func (t *Topic) peakAsMeasured(a *core.Answer) units.Bytes {
-	if t.Typed("partition.size") {
+	if t.Typed(conf.PartitionSize) {
 		return a.Timeline.Peak().Allocated.Bytes
 	}
 	return outcome.TopicPeak(a)
@@ -123,13 +124,13 @@ func (t *Topic) peakAsMeasured(a *core.Answer) units.Bytes {
 func (t *Topic) young() *Finding {
 	s := t.sizeAlone()
 	ages, expires := t.ages()
-	if !s.Applies() || s.Source != measured.FromSize || s.IsSettled || !expires || t.hasDisk() || t.isSet("measured.retention.ms") || t.growth() != explain.Settled {
+	if !s.Applies() || s.Source != measured.FromSize || s.IsSettled || !expires || t.hasDisk() || t.isSet(conf.MeasuredRetentionMs) || t.growth() != explain.Settled {
 		return nil
 	}
-	if slices.Max(s.Sizes) <= t.Log.SegmentBytes && t.isSet(ages.Key) && ages.Retention < ages.Segment {
+	if slices.Max(s.Sizes) <= t.Log.SegmentBytes && t.isSet(conf.IDOf(ages.Key)) && ages.Retention < ages.Segment {
 		return headlineOnly(Age, explain.InActive{Measured: t.measuredSize(), Retention: ages.Retention, Roll: t.roll()})
 	}
-	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size"), IsTiered: ages.Local}
+	fact := explain.Young{Retention: ages.Retention, Steady: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed(conf.PartitionSize), IsTiered: ages.Local}
 	for _, age := range slices.Compact([]units.Millis{remedy.RoundTime(ages.Retention / 168), remedy.RoundTime(ages.Retention / 7), remedy.RoundTime(ages.Retention / 2)}) {
 		scenario, ok := infer.At(t.scenario().Input(), measured.Over(s.Bytes, age))
 		if !ok || age < units.Minute || infer.Events(scenario) > remedy.QuickEvents {
@@ -157,7 +158,7 @@ func (t *Topic) filling() *Finding {
 	if !isYoungerThanRetention || !isBelowSteadySize || t.hasDisk() || t.growth() != explain.Settled {
 		return nil
 	}
-	fact := explain.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed("partition.size")}
+	fact := explain.Filling{Measured: t.measuredSize(), Peak: t.peakAsMeasured(t.Simulated), PerPartition: t.Typed(conf.PartitionSize)}
 	if fact.PerPartition && t.scenario().Skewed() { // the measured partition is the average one, and the simulated one is the hottest
 		fact = explain.Filling{Measured: s.AllReplicas(), Peak: outcome.TopicPeak(t.Simulated)}
 	}

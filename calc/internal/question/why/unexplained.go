@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/model/limit"
@@ -89,7 +90,7 @@ func (t *Topic) mostAge() units.Millis {
 		return s.MaxAge
 	}
 	ages, expires := t.readable()
-	if !expires || ages.Merged || t.hasSteps() || t.isSet("measured.retention.ms") || ages.Most == units.Never {
+	if !expires || ages.Merged || t.hasSteps() || t.isSet(conf.MeasuredRetentionMs) || ages.Most == units.Never {
 		return 0
 	}
 	most := intmath.Add(ages.Most-ages.Segment+t.activeFor(ages), t.scenario().MostBehind())
@@ -116,14 +117,14 @@ func (t *Topic) causesOfAge() (all []explain.Hypothesis) {
 
 // assumedCounts returns the numbers of partitions or replicas that nobody specified, and that bring a size down to the most for one.
 func (t *Topic) assumedCounts(size, most units.Bytes) (all []explain.Hypothesis) {
-	if !t.Typed("topic.size") {
+	if !t.Typed(conf.TopicSize) {
 		return nil
 	}
 	factor := intmath.MulDivUp(int64(size), 1, int64(max(most, 1))*t.scenario().Partitions())
-	if !t.isSet("partitions") {
+	if !t.isSet(conf.Partitions) {
 		all = append(all, explain.Hypothesis{Suspect: explain.MorePartitions, Count: factor})
 	}
-	if !t.isSet("replication.factor") && factor <= 3 {
+	if !t.isSet(conf.ReplicationFactor) && factor <= 3 {
 		all = append(all, explain.Hypothesis{Suspect: explain.MoreReplicas, Count: 3})
 	}
 	return all
@@ -142,13 +143,13 @@ func (t *Topic) causesOfSize() (all []explain.Hypothesis) {
 	replica, limited := limit.OfReplica(*log)
 	byLimit := limited && (s.Limit > 0 || most >= outcome.Times(replica, partitions)/10*9)
 	all = t.assumedCounts(s.Bytes, most/units.Bytes(partitions))
-	if !byLimit && !log.Compact && !t.isSet("produce") { // more partitions share the same throughput
+	if !byLimit && !log.Compact && !t.isSet(conf.Produce) { // more partitions share the same throughput
 		all = slices.DeleteFunc(all, func(h explain.Hypothesis) bool { return h.Suspect == explain.MorePartitions })
 	}
-	if fits(s.Replicas) && t.Typed("partition.size") {
+	if fits(s.Replicas) && t.Typed(conf.PartitionSize) {
 		all = append(all, explain.Hypothesis{Suspect: explain.AllReplicas, Count: s.Replicas})
 	}
-	if fits(partitions) && t.Typed("topic.produce") && !t.onlyCompacted() { // the keys decide the size of a compacted log
+	if fits(partitions) && t.Typed(conf.TopicProduce) && !t.onlyCompacted() { // the keys decide the size of a compacted log
 		all = append(all, explain.Hypothesis{Suspect: explain.RatePerPartition})
 	}
 	switch {
@@ -191,7 +192,7 @@ func (t *Topic) rulesOut(h explain.Hypothesis) bool {
 	case explain.Override, explain.OverrideOrCompaction:
 		return t.Described
 	case explain.FutureRecord:
-		return log.LogAppendTime || t.isSet("message.timestamp.after.max.ms") && log.TimestampAfterMax <= max(excess, log.RetentionMs/10)
+		return log.LogAppendTime || t.isSet(conf.MessageTimestampAfterMaxMs) && log.TimestampAfterMax <= max(excess, log.RetentionMs/10)
 	case explain.OldTimestamp:
 		return log.LogAppendTime || log.TimestampBeforeMax < excess
 	}

@@ -97,7 +97,7 @@ func (r *report) patterns() (all []string) {
 	for _, pattern := range r.brief.Appendix.Patterns {
 		var settings []string
 		for _, p := range pattern.Settings {
-			if p.Key == "produce.daily" || p.Key == "produce.weekly" {
+			if p.Sets(conf.ProduceDaily, conf.ProduceWeekly) {
 				p.Value = strings.Join(strings.FieldsFunc(p.Value, func(r rune) bool { return r == ',' || r == ' ' || r == '%' }), ", ") + "%"
 			}
 			settings = append(settings, r.setting(p.Key, textfmt.Clip(p.Value, 160)))

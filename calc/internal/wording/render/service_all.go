@@ -99,7 +99,7 @@ func (c *Service) mainReason(rejected []provider.Row) brief.Part {
 	if _, _, isSetting := core.SettingOf(reason.setting); !isSetting || 2*reason.count < reason.of {
 		return nil // the rows say more
 	}
-	if topics := c.Request.Topics; len(topics) == 1 && topics[0].Config.IsSet(reason.setting) {
+	if topics := c.Request.Topics; len(topics) == 1 && topics[0].Config.IsSetByName(reason.setting) {
 		reason.setting += "=" + topics[0].Config.Get(reason.setting)
 	}
 	return reason

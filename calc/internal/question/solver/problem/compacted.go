@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -27,7 +28,7 @@ var errOnlyKeysKnown = errors.New("only the keys of compacted topics are known")
 func (p *Problem) boundByKeys() []*cluster.Topic {
 	return slices.DeleteFunc(slices.Clone(p.unknownRates.Open), func(t *cluster.Topic) bool {
 		log := cluster.LogOf(p.topics, t)
-		return !log.Compact || log.Delete || log.MinCompactionLagMs > 0 || t.Present != nil || !p.topics.TopicInput(t).IsSet("record.keys")
+		return !log.Compact || log.Delete || log.MinCompactionLagMs > 0 || t.Present != nil || !p.topics.TopicInput(t).IsSet(conf.RecordKeys)
 	})
 }
 

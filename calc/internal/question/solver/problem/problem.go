@@ -3,6 +3,7 @@ package problem
 import (
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/goal"
@@ -110,7 +111,7 @@ func (p *Problem) Written(t *cluster.Topic) bool {
 		return true
 	}
 	in := p.topics.TopicInput(t)
-	return in.IsSet("produce.series") || in.IsSet("burst.rate") || in.IsSet("topic.peak") || cluster.LoadedOnceIn(in) > 0
+	return in.IsSet(conf.ProduceSeries) || in.IsSet(conf.BurstRate) || in.IsSet(conf.TopicPeak) || cluster.LoadedOnceIn(in) > 0
 }
 
 // IsPaused reports whether a replica of any topic is moving between log directories. Kafka pauses retention for that replica, so a lower

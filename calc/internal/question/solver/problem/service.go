@@ -124,7 +124,7 @@ func (po poser) omitUnreserved() {
 	// A compacted topic without a number of keys never settles, and the solver would ask for a horizon. Any horizon will do for the
 	// reservation, and the service's rules ask for the keys if the data may not fit.
 	keepsGrowing := func(t cluster.Topic) bool {
-		return p.Written(&t) && !cluster.LogOf(p.topics, &t).Delete && !p.topics.TopicInput(&t).IsSet("record.keys")
+		return p.Written(&t) && !cluster.LogOf(p.topics, &t).Delete && !p.topics.TopicInput(&t).IsSet(conf.RecordKeys)
 	}
 	if p.topics.Horizon == 0 && slices.ContainsFunc(p.topics.Topics, keepsGrowing) {
 		p.topics.Horizon = units.Day

@@ -35,8 +35,8 @@ func (p *Problem) topicStates(idle bool) topicStates {
 			continue
 		}
 		states.deleting = true
-		states.open = states.open || (!in.IsSet(key) || p.service.IsDefault(t, key)) && !p.IsSpared(t)
-		states.limited = states.limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSet)
+		states.open = states.open || (!in.IsSetByName(key) || p.service.IsDefault(t, key)) && !p.IsSpared(t)
+		states.limited = states.limited || slices.ContainsFunc([]string{key, "retention.ms", "retention.bytes", "local.retention.bytes"}, in.IsSetByName)
 	}
 	return states
 }

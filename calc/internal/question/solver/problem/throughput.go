@@ -95,7 +95,7 @@ func (p *Problem) askForThroughput(topics []*cluster.Topic) error {
 	if log.Delete && !isOfTool {
 		ways = append(ways, fmt.Sprintf("a daily volume (%s)", conf.TopicProduce.ToText("400GB/d").For(name)),
 			fmt.Sprintf("a measured size (%s)", conf.TopicSize.ToText("2TB").For(name)), fmt.Sprintf("a size limit (%s)", names.WithTopic(name, "retention.bytes")))
-	} else if log.Compact && !p.topics.TopicInput(t).IsSet("record.keys") {
+	} else if log.Compact && !p.topics.TopicInput(t).IsSet(conf.RecordKeys) {
 		ways[0] = fmt.Sprintf("%s and the number of keys (%s)", ways[0], conf.TopicKeys.ToText("1M").For(name))
 	}
 	if isOfTool || onlyCompacts && name != "" { // that is enough for a small one

@@ -53,7 +53,7 @@ func (po poser) chooseVaried() error {
 	for _, i := range p.varied {
 		t := &p.topics.Topics[i]
 		in := p.topics.TopicInput(t)
-		replaced = replaced || (in.IsSet(RetentionKey(in)) && !p.service.IsDefault(t, RetentionKey(in)))
+		replaced = replaced || (in.IsSetByName(RetentionKey(in)) && !p.service.IsDefault(t, RetentionKey(in)))
 		t.Present = nil // the answer is for the steady state, not for today's data
 	}
 	// A form always sends the value, and an inferred throughput does use it, so neither gets the warning.
@@ -80,7 +80,7 @@ func (p *Problem) RemoteRetention() (longest units.Millis) {
 	for _, i := range p.varied {
 		in := p.topics.TopicInput(&p.topics.Topics[i])
 		total := in.Value(conf.RetentionMs)
-		if RetentionKey(in) != "local.retention.ms" || !in.IsSet("retention.ms") || total < 0 {
+		if RetentionKey(in) != "local.retention.ms" || !in.IsSet(conf.RetentionMs) || total < 0 {
 			return units.Never
 		}
 		longest = max(longest, total)

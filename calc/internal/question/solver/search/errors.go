@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
@@ -99,7 +100,7 @@ func unboundedOf(w *Workload) *Unbounded {
 func causeOfGrowth(topic string, p cluster.Profile, simulated units.Millis) GrowthCause {
 	isUnlimited := p.Settles == units.Never // the settings do not limit the log, or not within 100 years
 	switch log := p.Scenario.Log(); {
-	case isUnlimited && log.Compact && !p.Scenario.Input().IsSet("record.keys"):
+	case isUnlimited && log.Compact && !p.Scenario.Input().IsSet(conf.RecordKeys):
 		return UnknownKeys
 	case isUnlimited && log.Compact:
 		return NothingCompacted

@@ -161,7 +161,7 @@ func (a *Attempt) Request() *provider.Request {
 	for i := range req.Topics {
 		t, config := &a.Topics.Topics[i], &req.Topics[i].Config
 		*config = cluster.InputOf(a.Topics, t)
-		if config.IsSet("topic.size") && cluster.SizeOf(t) != nil { // the service simulates one replica, and topic.size counts all
+		if config.IsSet(conf.TopicSize) && cluster.SizeOf(t) != nil { // the service simulates one replica, and topic.size counts all
 			config.Reset("topic.size")
 			config.PutText(conf.PartitionSize, max(1, cluster.MeanSize(t)).ShortText())
 		}
@@ -193,7 +193,7 @@ func (a *Attempt) PeakOfInstance(req *provider.Request) units.Bytes {
 }
 
 // ServiceBounds returns the range of a size setting that the service accepts.
-func (a *Attempt) ServiceBounds(key string) (least, most units.Bytes) {
+func (a *Attempt) ServiceBounds(key conf.ID) (least, most units.Bytes) {
 	if a.Problem.Service().Offer == nil {
 		return 0, math.MaxInt64
 	}
@@ -201,12 +201,12 @@ func (a *Attempt) ServiceBounds(key string) (least, most units.Bytes) {
 }
 
 // BoundsOf is [Attempt.ServiceBounds] for the plan of a request.
-func BoundsOf(req *provider.Request, key string) (least, most units.Bytes) {
+func BoundsOf(req *provider.Request, key conf.ID) (least, most units.Bytes) {
 	most = math.MaxInt64
 	plan := req.Plan().ID
 	for _, rule := range req.Service.Rules {
 		appliesToPlan := rule.Plans == nil || slices.Contains(rule.Plans, plan) // a rule without plans is for all
-		if b := rule.Bound; b != nil && b.Key == key && appliesToPlan {
+		if b := rule.Bound; b != nil && b.Key == key.String() && appliesToPlan {
 			least = max(least, units.Bytes(b.Least))
 			most = min(most, units.Bytes(b.Most))
 		}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -130,7 +131,7 @@ func (u reserved) withNeededLimits(x int64) (*Attempt, error) {
 		return nil, err
 	}
 	req, _ := p.Service().Request(p.Topics()) // the scenario has validated the options
-	smallest, _ := BoundsOf(req, "retention.bytes")
+	smallest, _ := BoundsOf(req, conf.RetentionBytes)
 	for i, size := range limits {
 		limits[i] = p.Units().UpAsSetting(max(size, smallest))
 	}
@@ -147,7 +148,7 @@ const wholeReservation = 1 << 40
 func (u reserved) reservedShare(a *Attempt) units.Bytes {
 	req, _ := u.problem.Service().Request(a.Topics) // the scenario has validated the options
 	account, _ := provider.NewAccount(*req)
-	_, most := BoundsOf(req, "retention.bytes")
+	_, most := BoundsOf(req, conf.RetentionBytes)
 	share := func(part, whole units.Bytes) units.Bytes {
 		return units.Bytes(intmath.MulDivUp(int64(part), wholeReservation, int64(max(whole, 1))))
 	}

@@ -72,7 +72,7 @@ func (u retention) longest() (*Attempt, error) {
 
 // isStepped reports whether the simulation of a partition visits every segment, and cannot fast-forward.
 func isStepped(p cluster.Profile) bool {
-	return new(p.Scenario.Log()).TieredCopy() || p.Scenario.Input().IsSet("produce.growth")
+	return new(p.Scenario.Log()).TieredCopy() || p.Scenario.Input().IsSet(conf.ProduceGrowth)
 }
 
 // fits reports whether the disks hold one retention time.
@@ -117,7 +117,7 @@ func (u retention) topicsWith(retention units.Millis) *cluster.Description {
 		exceedsTotal := total >= 0 && (retention < 0 || retention > total) // a negative time is unlimited
 		if key == "local.retention.ms" && exceedsTotal {
 			// Kafka rejects a local retention above retention.ms. The user's retention.ms caps it, and a default one is raised.
-			if in.IsSet("retention.ms") {
+			if in.IsSet(conf.RetentionMs) {
 				value = total
 			} else {
 				_ = t.Set("retention.ms", retention.Text())

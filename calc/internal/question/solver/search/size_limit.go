@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/infer"
@@ -50,7 +51,7 @@ func (u sizeLimit) find() (*Attempt, error) {
 	if err != nil || !first.Fits {
 		return first, err // even the smallest limit does not fit
 	}
-	_, serviceMaximum := first.ServiceBounds("retention.bytes")
+	_, serviceMaximum := first.ServiceBounds(conf.RetentionBytes)
 	size := min(u.byArithmetic(first), serviceMaximum)
 	for margin := int64(1); size >= smallestSizeLimit; margin *= 2 {
 		size = u.problem.Units().DownAsSetting(size)

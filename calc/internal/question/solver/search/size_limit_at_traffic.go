@@ -47,7 +47,7 @@ func LargestAtTraffic(guaranteed *Attempt, comparer fit.Comparer, deletes func(*
 // the guaranteed limit.
 func (u atTrafficSearch) largest(guaranteed *Attempt) (largest *Attempt, verdict fit.Compared) {
 	p := u.problem
-	_, serviceMaximum := guaranteed.ServiceBounds("retention.bytes")
+	_, serviceMaximum := guaranteed.ServiceBounds(conf.RetentionBytes)
 	search := infer.LimitSearch{From: u.probeOf(guaranteed), Most: min(serviceMaximum, guaranteed.Disk), Units: p.Units()}
 	// A comparison is slow, and its disks alone are enough to choose the first limit.
 	near := min(max(search.From.Projected(), guaranteed.SizeLimit), search.Most)
