@@ -51,6 +51,9 @@ func (both *comparison) complete() *Answer {
 	a.amend(func(d *brief.Draft) {
 		c.addOtherReading(d, both.disks(), q.Seeds)
 		editReportSource(d, func(o *reportSource) { o.change = &change{ctx: c.ctx, before: c.before, after: c.after} })
+		if t := both.topic; t != nil {
+			t.after.judged.AddFigures(d, t.before.judged)
+		}
 	})
 	a.drawOver(c.course(both.disks(), q.Seeds))
 	q.advise(a)

@@ -19,8 +19,16 @@ import (
 type comparison struct {
 	change   change
 	question Cluster
-	today    *Answer        // only forecast; nobody is shown its own verdict
-	changed  *checkedAnswer // its answer becomes that of the comparison
+	today    todaysSide
+	changed  *checkedAnswer // it goes on through the passes, and so becomes the answer of the comparison
+	topic    *compareResult // the selected topic, if the first screen has its figures too; otherwise nil
+}
+
+// todaysSide is what a comparison needs of its baseline. That is only forecast, because nobody is shown its own verdict.
+type todaysSide struct {
+	disks    *fit.Cluster
+	warnings []string
+	unused   func() []string // the keys that its answer does not use
 }
 
 // disks returns the changed disks, whose Baseline is today's.
@@ -32,11 +40,11 @@ func (c change) compare(q Cluster) (*comparison, error) {
 	if leaving := changed.in.Input.NamedRemovals(); leaving != nil {
 		baseline = baseline.edited(func(in *scenario.Input) { in.Leaving = leaving })
 	}
-	before, err := baseline.judgeToday(c.ctx)
+	today, err := baseline.judgeToday(c.ctx)
 	if err != nil {
 		return nil, err
 	}
-	changed, restore, err := changed.withRestoreTime(c.ctx, q, before)
+	changed, restore, err := changed.withRestoreTime(c.ctx, q, today.disks)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +56,7 @@ func (c change) compare(q Cluster) (*comparison, error) {
 	if restore != nil {
 		disks.ReuseRestore(*restore)
 	}
-	both := &comparison{change: c, question: q, today: baseline.asLongAs(c.ctx, before, disks), changed: after}
+	both := &comparison{change: c, question: q, today: baseline.asLongAs(c.ctx, today, disks), changed: after}
 	both.addToday(baseline.in, changed.in)
 	return both, nil
 }
@@ -56,53 +64,60 @@ func (c change) compare(q Cluster) (*comparison, error) {
 // addToday gives the changed side the warnings, the disks and the unused keys of today's. baseline and changed are the input of both.
 func (both *comparison) addToday(baseline, changed *scenario.Scenario) {
 	a, r := both.changed.a, both.changed.a.ofCluster()
-	for _, warning := range both.today.Warnings {
+	for _, warning := range both.today.warnings {
 		if !slices.Contains(a.Warnings, warning) {
 			a.Warnings = append(slices.Clip(a.Warnings), warning)
 		}
 	}
-	r.disks.Baseline, r.disks.ListsDisks = both.today.ofCluster().disks, both.change.isPlanOfFiles
+	r.disks.Baseline, r.disks.ListsDisks = both.today.disks, both.change.isPlanOfFiles
+	if a.upperEnd != nil {
+		a.upperEnd.ofCluster().disks.Baseline = both.today.disks.AtWorst()
+	}
 	a.amend(func(d *brief.Draft) {
 		r.disks.AddBaseline(d)
 		r.addUnemptied(d)
 		for _, kept := range changed.KeptPools(baseline) { // the change may have been meant to replace them
 			d.Say(brief.Doubt, format.Sentence(kept))
 		}
-		d.Unused = unusedOnBothSides(d.Unused, baseline, func() []string { return both.today.draft().Unused })
+		d.Unused = unusedOnBothSides(d.Unused, baseline, both.today.unused)
 	})
 }
 
 // judgeToday forecasts today's side of a comparison. Both sides are at the mean traffic, so the upper end is only noted.
-func (s *Scenario) judgeToday(ctx context.Context) (*Answer, error) {
+func (s *Scenario) judgeToday(ctx context.Context) (todaysSide, error) {
 	q := Cluster{}.withoutDetails()
 	j, a, err := q.forecast(&job{ctx, s.forBaseline()})
-	if err == nil && hasRange(j.observed()) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
+	if err != nil {
+		return todaysSide{}, cmp.Or(ctx.Err(), err)
+	}
+	disks := *a.ofCluster().disks
+	if hasRange(j.observed()) && a.Status != Fails && a.Fullest != nil && a.Fullest.Size > 0 {
 		if upper, _ := j.askIfFull(q, *a.Fullest); upper != nil && !(upper.Status == Fails && j.scenario.in.Input.IsCompared()) {
-			a.ofCluster().disks.AtUpperEnd = upper.ofCluster().disks
+			disks.AtUpperEnd = upper.ofCluster().disks
 		}
 	}
-	return a, cmp.Or(ctx.Err(), err)
+	return todaysSide{disks: &disks, warnings: a.Warnings, unused: func() []string { return a.draft().Unused }}, ctx.Err()
 }
 
 // asLongAs returns today's side for the horizon of the changed one, if each has ended when its own disks are full.
-func (s *Scenario) asLongAs(ctx context.Context, before *Answer, changed *fit.Cluster) *Answer {
+func (s *Scenario) asLongAs(ctx context.Context, today todaysSide, changed *fit.Cluster) todaysSide {
 	horizon, grows := changed.GrowsAfter()
-	if own, growsToo := before.ofCluster().disks.GrowsAfter(); !grows || !growsToo || own == horizon {
-		return before
+	if own, growsToo := today.disks.GrowsAfter(); !grows || !growsToo || own == horizon {
+		return today
 	}
-	again, err := s.edited(func(in *scenario.Input) {
+	longer, err := s.edited(func(in *scenario.Input) {
 		in.Settings = append(slices.Clip(in.Settings), conf.Horizon.To(horizon))
 	}).judgeToday(ctx)
 	if err != nil {
-		return before
+		return today
 	}
-	again.ofCluster().disks.Disks.Scenario = s.in // the horizon is no setting of the user
-	return again
+	longer.disks.Disks.Scenario = s.in // the horizon is no setting of the user
+	return longer
 }
 
 // withRestoreTime finds the time of restore=auto for the new side of a comparison, and returns the result of that search, or nil. It refuses
 // a restore that has nothing to return to.
-func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, before *Answer) (*Scenario, *brief.Restore, error) {
+func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, today *fit.Cluster) (*Scenario, *brief.Restore, error) {
 	if s.in.Input.Restore() == nil {
 		return s, nil, nil
 	}
@@ -120,7 +135,7 @@ func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, before *Answe
 	if !s.in.Input.RestoresByItself() {
 		return s, nil, nil
 	}
-	r := fit.RestoreOf(j.scenario.in, c, before.ofCluster().disks, Cluster{Seeds: q.Seeds}.withFix(j), j.alive)
+	r := fit.RestoreOf(j.scenario.in, c, today, Cluster{Seeds: q.Seeds}.withFix(j), j.alive)
 	if r != nil && r.Safe > 0 {
 		s = s.edited(func(in *scenario.Input) { in.RestoreAfter(r.Safe - r.CutAt) })
 	}

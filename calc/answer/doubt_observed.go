@@ -152,9 +152,6 @@ func (j *job) doubtFall(q Question, a *Answer) *scan.Fall {
 func (a *Answer) addUpperEnd(upper *Answer) {
 	a.Status, a.upperEnd = Fails, upper
 	a.amend(func(d *brief.Draft) {
-		if r, isCluster := a.result.(*clusterResult); isCluster {
-			upper.ofCluster().disks.Baseline = r.disks.Baseline.AtWorst()
-		}
 		high := upper.draft()
 		fills, isTimed := high.Answer().Headline.Fact.(brief.FillsUp)
 		if !isTimed {

@@ -22,22 +22,10 @@ func (a *Answer) leadWith(other *Answer, unless func(own, other *Answer) bool) {
 	})
 }
 
-// judgedBy gives the answer about one topic the verdict of an answer about the cluster. Detail stays. With showsTopic, the screen and the
-// details keep the figures of the topic.
-func (a *Answer) judgedBy(all *Answer, showsTopic bool) *Answer {
+// judgedBy gives the answer about one topic the verdict of an answer about the cluster. Detail stays.
+func (a *Answer) judgedBy(all *Answer) *Answer {
 	a.leadWith(all, nil)
 	a.Status, a.Summary, a.Fullest, a.Warnings, a.details = all.Status, all.Summary, all.Fullest, all.Warnings, all.details
-	if !showsTopic {
-		a.text = nil
-		return a
-	}
-	switch r := a.result.(type) {
-	case *topicResult:
-		a.text = nil // it has a verdict of its own
-		all.amend(func(d *brief.Draft) { r.judged.AddFigures(d, nil) })
-	case *compareResult:
-		all.amend(func(d *brief.Draft) { r.after.judged.AddFigures(d, r.before.judged) })
-	}
 	return a
 }
 

@@ -127,8 +127,8 @@ func suggestBefore(invalid *answer.Invalid) {
 	invalid.Problems = append(others, last)
 }
 
-// leavesNothingToSolve reports whether [answer.Size] has refused an input only because no value is open, as in
-// "size throughput=5MB/s brokers=6 disk=2TB retention=3d".
+// leavesNothingToSolve reports whether [answer.Size] has refused an input only because it cannot choose a value to solve for. None is
+// open in "size throughput=5MB/s brokers=6 disk=2TB retention=3d", and a service may fix the only open one, such as the brokers.
 func leavesNothingToSolve(err error) bool {
 	p := onlyProblem(err)
 	return p != nil && p.Key == "for"
