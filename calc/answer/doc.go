@@ -37,7 +37,7 @@ package answer
 //     display.go, output.go and report*.go.
 //   - Questions: partition.go, cluster.go, size*.go, compare.go, diff*.go, service*.go, metadata.go and scan.go. Start at the method answer.
 //     disk_used.go has what differs in each if the input has only a used space.
-//   - The pass judge: forecast.go, gaps*.go and draft.go. judge.go chooses whose verdict leads, and lead.go applies that choice.
+//   - The pass judge: forecast.go, gaps*.go and draft.go. judge*.go choose whose verdict leads, and lead.go applies that choice.
 //   - The pass check: check.go, doubts.go with the list, and doubt_*.go. account.go names the input that no figure has.
 //   - The pass compare: sides.go, change.go and change_compare.go.
 //   - The pass advise is a method of each question. again.go simulates a fix or a doubt, and comparer.go compares a fix.
