@@ -20,8 +20,10 @@ func (a *Answer) findGaps(add func(*brief.Draft, *job, *Answer) gapScope) {
 	a.gaps = func(d *brief.Draft) gapScope { return add(d, a.asked.job, a) }
 }
 
-// amend adds a step, which runs after the earlier ones.
-func (r *drafting) amend(step func(d *brief.Draft)) { r.steps = append(slices.Clip(r.steps), step) }
+// amend adds a step, which runs after the earlier ones. A first screen that has been read is made anew, so no step is lost.
+func (a *Answer) amend(step func(d *brief.Draft)) {
+	a.steps, a.screen = append(slices.Clip(a.steps), step), nil
+}
 
 // draft returns the verdict with its gaps, after all steps.
 func (r *drafting) draft() brief.Draft {

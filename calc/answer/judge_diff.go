@@ -41,8 +41,7 @@ func (j *job) draftOfDiff(q Diff, a, disks *Answer) brief.Draft {
 	r := a.ofDiff().files
 	r.JudgedBy(disks.ofCluster().disks)
 	a.Assumed = r.Assumed
-	all, _ := disks.ranked()
-	all = ofDisks(all, r)
+	all := ofDisks(disks.ownScreen().draft, r)
 	if r.Disk == nil { // nothing is asked about them
 		all = withoutGaps(all, func(gap.Gap) bool { return true })
 	}

@@ -14,12 +14,13 @@ import (
 func (a *Answer) leadWith(other *Answer, unless func(own, other *Answer) bool) {
 	own := *a
 	a.ledBy = other
-	a.brief = sync.OnceValue(func() *brief.Brief {
-		if unless != nil && unless(&own, other) {
+	keepsOwn := sync.OnceValue(func() bool { return unless != nil && unless(&own, other) })
+	a.brief = func() *brief.Brief {
+		if keepsOwn() {
 			return own.brief()
 		}
 		return other.brief()
-	})
+	}
 }
 
 // judgedBy gives the answer about one topic the verdict of an answer about the cluster. Detail stays.

@@ -2,7 +2,6 @@ package answer
 
 import (
 	"slices"
-	"sync"
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -13,18 +12,30 @@ import (
 
 // This file is the pass rank, which turns a checked draft into the first screen.
 
+// firstScreen is the brief of an answer, and the draft that it was made from.
+type firstScreen struct {
+	draft brief.Draft
+	brief *brief.Brief
+}
+
 // ranked returns the answer, whose first screen is made once somebody reads that. rank completes the draft that has passed the doubts.
 func (c *checkedAnswer) ranked(rank func(*job, *Answer, *brief.Draft) *brief.Brief) *Answer {
-	c.a.ranked = sync.OnceValues(func() (brief.Draft, *brief.Brief) {
+	a := c.a
+	a.rank = func() firstScreen {
 		d := c.draft()
-		b := withPricedFixes(rank(c.job, c.a, &d))
-		return d, b
-	})
-	c.a.brief = func() *brief.Brief {
-		_, b := c.a.ranked()
-		return b
+		b := withPricedFixes(rank(c.job, a, &d))
+		return firstScreen{d, b}
 	}
-	return c.a
+	a.brief = func() *brief.Brief { return a.ownScreen().brief }
+	return a
+}
+
+// ownScreen returns the first screen of a ranked answer, even if another one leads it.
+func (a *Answer) ownScreen() *firstScreen {
+	if a.screen == nil {
+		a.screen = new(a.rank())
+	}
+	return a.screen
 }
 
 // withChangeStep marks the fixes of a running cluster as changes.
