@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/app/internal/ui"
 	"github.com/partsize/partsize/app/internal/ui/tiered"
 	"github.com/partsize/partsize/app/internal/view"
-	"github.com/partsize/partsize/calc/conf"
 )
 
 // This file chooses the pictures of the tab. A figure that explains the headline precedes the log.
@@ -22,12 +21,12 @@ func (v *View) pictures(p *ui.Page, log store.Result[view.Log], lives *lifetimes
 	if lives == nil {
 		return []any{instance(p, log, nil), v.figure(p, log, offers)}, withLog
 	}
-	if p.Store.Partition.Settings.IsSet(conf.RestartAll) && view.HasVolume(p.Store.Partition.Valid) { // as in a card, the question is what that restart orphans
+	if p.Store.Partition.Settings.IsSetByName("restart.all") && view.HasVolume(p.Store.Partition.Valid) { // as in a card, the question is what that restart orphans
 		return []any{nil, v.figure(p, log, offers), lives.draw(p)}, withLog
 	}
 	// The lifetimes need no throughput, so an illustration appears only to show a change or a chosen moment.
 	tab := p.Store.Partition
-	hasMoment := tab.ValidTry() != "" || tab.Cursor != view.AutoCursor || tab.Settings.IsSet(conf.Steps) || tab.Settings.IsSet(conf.RestartAll)
+	hasMoment := tab.ValidTry() != "" || tab.Cursor != view.AutoCursor || tab.Settings.IsSetByName("steps") || tab.Settings.IsSetByName("restart.all")
 	if log.Data != nil && log.Data.Illustration && !hasMoment {
 		return []any{lives.draw(p), v.withoutLog(p, "Enter a write throughput to see the segments and their sizes.", offers)}, charts
 	}
