@@ -73,8 +73,8 @@ func accountForToday(d *brief.Draft, input judgedInput) {
 	if slices.Contains(d.Unused, scenario.GrowthKey) && s.Goals.Growth > 0 {
 		unused = append(unused, scenario.GrowthKey)
 	}
-	if slices.Contains(d.Unused, scenario.MaxDiskKey) && d.OnlyDisksFail() && unused == nil {
-		found := brief.Finding{Fact: w.Say("this answer leaves out %s", scenario.MaxDiskKey)}
+	if slices.Contains(d.Unused, provider.MaxDiskKey) && d.OnlyDisksFail() && unused == nil {
+		found := brief.Finding{Fact: w.Say("this answer leaves out %s", provider.MaxDiskKey)}
 		g := gap.Gap{Missing: "a forecast with autoscaling", Next: gap.Run("partsize cluster"), MayExcuse: true}
 		d.Add(brief.Entry{Rank: brief.Doubt, Says: found, Despite: []brief.Open{{Gap: g}}})
 	}
@@ -132,7 +132,7 @@ func accountForAutoscaling(d *brief.Draft, s *scenario.Scenario, service string)
 	switch disk := cluster.BrokersOf(s.Described(scenario.Plan{})).Disk(); {
 	case a.Keys == nil:
 		if d.HasDate() {
-			read(w.Say("the answer assumes no autoscaling"), w.Say("if it is on, set %s", scenario.MaxDiskKey))
+			read(w.Say("the answer assumes no autoscaling"), w.Say("if it is on, set %s", provider.MaxDiskKey))
 		}
 	case a.Limit() > 0 && a.Limit() <= disk:
 		read(w.Say("autoscaling adds nothing, because its maximum of %s is not above the disk size", format.Disk(d.Units, a.Limit())))
@@ -141,7 +141,7 @@ func accountForAutoscaling(d *brief.Draft, s *scenario.Scenario, service string)
 	default:
 		d.Assumed = cluster.MergeAssumptions(a.Assumed(), d.Assumed) // a first screen has room for only the first few
 		if a.Most > largest {
-			read(w.Say("the service limits %s to %s", scenario.MaxDiskKey, format.Disk(format.Binary, largest)))
+			read(w.Say("the service limits %s to %s", provider.MaxDiskKey, format.Disk(format.Binary, largest)))
 		}
 	}
 }

@@ -128,7 +128,7 @@ func (s *Scenario) withRestoreTime(ctx context.Context, q Cluster, today *fit.Cl
 	}
 	if err := cluster.CheckRestore(c.Description, s.in.Input.Restore()[0]); err != nil {
 		if c.Service.SharesRetention() {
-			err = scenario.Invalid(s.in.Input.Restore()[0], "has no cut to end, because this plan has one retention time for all topics", "shorten that of all topics")
+			err = cluster.Invalid(s.in.Input.Restore()[0], "has no cut to end, because this plan has one retention time for all topics", "shorten that of all topics")
 		}
 		return nil, nil, j.refuse(err)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -17,7 +18,7 @@ import (
 // them out can gain. Nobody knows the partitions, so that is only a best case.
 
 // leastUnevenness is the distance from the fullest disk to the average that is worth a reassignment.
-const leastUnevenness = 5 * scenario.Whole / 100
+const leastUnevenness = 5 * figure.Whole / 100
 
 // balancing is the settings of a fix that evens out the disks.
 var balancing = conf.Edits{brief.Balancing}

@@ -18,7 +18,7 @@ import (
 func (p *planExport) addTyped(t scenario.StatedTopic, own conf.Edits, today scenario.TypedToday) {
 	var ofBrokers conf.Edits
 	for _, s := range t.Shared {
-		if row, _, _ := core.SettingOf(s.Key); !row.Own && !scenario.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
+		if row, _, _ := core.SettingOf(s.Key); !row.Own && !effect.HasValue(today.Shared, s) && slices.Contains(p.resolved.source.in.Input.Settings, s) {
 			ofBrokers = append(ofBrokers, s)
 		}
 	}

@@ -33,7 +33,7 @@ func (c Change) ofMetadata(format export.Format) *TopicChange {
 	}
 	if c.Before == nil && c.After.in.Input.SelectsItself && format == export.KafkaConfigs { // the pasted values are no change
 		if today := c.After.in.Today().Topic(core.MetadataTopicName); today.Complete {
-			changes = slices.DeleteFunc(changes, func(p conf.Edit) bool { return scenario.HasValue(today.Overrides, p) })
+			changes = slices.DeleteFunc(changes, func(p conf.Edit) bool { return effect.HasValue(today.Overrides, p) })
 		}
 	}
 	if len(changes) == 0 {
@@ -93,6 +93,6 @@ func (c Change) changesMoreThanMetadata() bool {
 // added returns the settings that are new, changed or restated. topic is the name that they lack, or "".
 func (c Change) added(topic string, before, after conf.Edits) conf.Edits {
 	return slices.DeleteFunc(slices.Clone(after), func(p conf.Edit) bool {
-		return scenario.HasValue(before, p) && !slices.Contains(c.Restated, p.For(cmp.Or(p.Topic, topic)))
+		return effect.HasValue(before, p) && !slices.Contains(c.Restated, p.For(cmp.Or(p.Topic, topic)))
 	})
 }

@@ -100,7 +100,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if name := s.in.Input.Selected; err == nil && name != "" && !s.in.Input.SelectsItself {
 		topics = slices.DeleteFunc(topics, func(t scenario.StatedTopic) bool { return t.Name != name })
 		if len(topics) == 0 {
-			err = scenario.InputError("--topic", "--topic %s: the files do not contain this topic", name)
+			err = cluster.InputError("--topic", "--topic %s: the files do not contain this topic", name)
 		}
 	}
 	if err != nil {
@@ -171,7 +171,7 @@ func collidingNames(topics []scenario.StatedTopic) error {
 	for _, t := range topics {
 		key := strings.ReplaceAll(t.Name, ".", "_")
 		if other, taken := seen[key]; taken && (!t.Runs || !other.Runs) {
-			problems = append(problems, scenario.InputError("topic.name",
+			problems = append(problems, cluster.InputError("topic.name",
 				"the topic names %s and %s collide, because Kafka treats a dot as an underscore; rename one", other.Name, t.Name))
 		}
 		seen[key] = t

@@ -130,7 +130,7 @@ func (p *planExport) readBaseline(ctx context.Context) error {
 // addCompared adds the difference between the two sides of a topic. own are its settings after the change.
 func (p *planExport) addCompared(was, t scenario.StatedTopic, own conf.Edits) {
 	had := was.With(scenario.Typed, scenario.Read, scenario.Solved)
-	changed := slices.DeleteFunc(own, func(s conf.Edit) bool { return scenario.HasValue(had, s) })
+	changed := slices.DeleteFunc(own, func(s conf.Edit) bool { return effect.HasValue(had, s) })
 	var shared conf.Edits
 	for _, s := range t.Shared {
 		if row, _, _ := core.SettingOf(s.Key); !row.Own && p.compared.names("", s.Key) && !s.Sets(conf.RlmmConfigRemoteLogMetadataTopicRetentionMs) && !slices.Contains(shared, s) {

@@ -148,7 +148,7 @@ func (j *job) rejectFullDisks(rows []provider.Row) {
 // judgeRunningRows gives a row the verdict of its own check if only that counts the growth, or knows which storage disk.used is of. It reports
 // whether any has counted the growth.
 func (j *job) judgeRunningRows(rows []provider.Row, ask pass) (usesGrowth bool) {
-	if j.scenario.in.Goals.Growth == 0 && j.scenario.in.Today().DiskUsed() == "" && j.scenario.in.Given(scenario.MaxDiskKey, scenario.TargetKey) == nil {
+	if j.scenario.in.Goals.Growth == 0 && j.scenario.in.Today().DiskUsed() == "" && j.scenario.in.Given(provider.MaxDiskKey, provider.ScalingTargetKey) == nil {
 		return false
 	}
 	for i := range rows {

@@ -199,3 +199,9 @@ func OtherReading(text string) (other string, meant, otherwise units.Bytes, ok b
 	otherwise, err := units.ParseBytes(f.String())
 	return f.String(), meant, otherwise, err == nil && otherwise != meant
 }
+
+// The options of storage autoscaling. Either turns it on.
+const (
+	MaxDiskKey       = "disk.max"
+	ScalingTargetKey = "auto.scaling.target"
+)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -195,3 +196,16 @@ func (s *Service) RuleOf(id string) (*Rule, bool) {
 }
 
 func (r *Rule) holdsFor(plan string) bool { return len(r.Plans) == 0 || slices.Contains(r.Plans, plan) }
+
+// RunsKafka reports whether the brokers are Apache Kafka, and not only compatible with its clients. The service may be nil.
+func (s *Service) RunsKafka() bool {
+	return s == nil || !slices.Contains([]string{"redpanda", "azure-event-hubs", "oci-streaming"}, s.ID)
+}
+
+// HasSegments reports whether the logs have segments that Kafka's settings control. The service may be nil.
+func (s *Service) HasSegments() bool { return s.RunsKafka() || s.ID == "redpanda" }
+
+// CleansInPlaceOf reports whether the service's own cleanup takes the place of a setting. Its value is then no default.
+func (s *Service) CleansInPlaceOf(key string) bool {
+	return s.Cleans && keyset.OfServiceCleanup.Has(key)
+}

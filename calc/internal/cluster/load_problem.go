@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -126,4 +127,15 @@ func ProblemsOf(err error) (all []*Problem) {
 		all = append(all, &Problem{Text: err.Error()})
 	}
 	return all
+}
+
+// Invalid returns the problem of a setting.
+func Invalid(p conf.Edit, problem, hint string) error {
+	cause := &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint}
+	return &Problem{Text: cause.Error(), Setting: p.Target()}
+}
+
+// InputError returns a problem that concerns a key as a whole.
+func InputError(key, format string, args ...any) error {
+	return &Problem{Text: fmt.Sprintf(format, args...), Setting: key}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/planfile"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/link"
+	"github.com/partsize/partsize/calc/provider"
 )
 
 // This file decides whether a field describes today, or is a change as after --with. Only the author's link and list of fields decide
@@ -34,7 +35,7 @@ func IsMeasuredHardware(d planfile.Document, f Field) bool {
 }
 
 func isHardware(key string) bool {
-	return key == "disk" || key == "brokers" || key == scenario.MaxDiskKey || key == scenario.TargetKey
+	return key == "disk" || key == "brokers" || key == provider.MaxDiskKey || key == provider.ScalingTargetKey
 }
 
 // holdsChange reports whether a plan differs from its baseline in more than its question and its goals.

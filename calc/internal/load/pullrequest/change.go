@@ -115,7 +115,7 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	c.brokersBefore, c.brokersAfter = cluster.BrokersOf(c.Before.Description), cluster.BrokersOf(c.After.Description)
 	cluster.Align(c.Before.Description, c.After.Description)
 	if len(c.Before.Description.Topics)+len(c.After.Description.Topics) == 0 && !before.hasBrokers() && !after.hasBrokers() {
-		return c, scenario.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
+		return c, cluster.InputError("", "no topics or brokers were found before or after the change; specify the files that declare them")
 	}
 	c.Departures = append(c.Departures, c.refusals()...)
 	stays := func(topic string) bool {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
@@ -14,12 +15,6 @@ import (
 )
 
 // This file reads the storage autoscaling of a service, for the questions that judge the disks.
-
-// The options of autoscaling. Either turns it on.
-const (
-	MaxDiskKey = "disk.max"
-	TargetKey  = "auto.scaling.target"
-)
 
 // Autoscaling is what the input says about that.
 type Autoscaling struct {
@@ -41,14 +36,14 @@ func (s *Scenario) AutoscalingOn(service string) (a Autoscaling) {
 		return a
 	}
 	a.Target = a.Rule.Staircase.Target
-	if text := svc.Option(MaxDiskKey); text != "" {
-		a.Keys = append(a.Keys, MaxDiskKey)
+	if text := svc.Option(provider.MaxDiskKey); text != "" {
+		a.Keys = append(a.Keys, provider.MaxDiskKey)
 		a.Most, _ = units.ParseBytes(text) // the request has validated both values
 	}
-	if text := svc.Option(TargetKey); text != "" {
-		a.Keys = append(a.Keys, TargetKey)
+	if text := svc.Option(provider.ScalingTargetKey); text != "" {
+		a.Keys = append(a.Keys, provider.ScalingTargetKey)
 		share, _ := parseUsage(conf.Edit{}, text)
-		a.Target = share * 100 / Whole
+		a.Target = share * 100 / figure.Whole
 	}
 	return a
 }
@@ -67,10 +62,10 @@ func (a Autoscaling) Assumed() []core.Assumption {
 	case a.Limit() == 0:
 	case a.Most == 0:
 		const why = "Only the target of autoscaling is specified. This is the largest disk that the service sells."
-		return []core.Assumption{{Key: MaxDiskKey, Value: a.Limit().Text(), Why: why}}
-	case !slices.Contains(a.Keys, TargetKey):
+		return []core.Assumption{{Key: provider.MaxDiskKey, Value: a.Limit().Text(), Why: why}}
+	case !slices.Contains(a.Keys, provider.ScalingTargetKey):
 		const why = "Only the maximum of autoscaling is specified. Each policy has its own target, and a higher one leaves less room before a step."
-		return []core.Assumption{{Key: TargetKey, Value: strconv.FormatInt(a.Target, 10), Why: why}}
+		return []core.Assumption{{Key: provider.ScalingTargetKey, Value: strconv.FormatInt(a.Target, 10), Why: why}}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -142,7 +143,9 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	}
 	isOther := func(p conf.Edit) bool { return !slices.Contains(keys, figureOf(p.Key)) }
 	// A plan repeats its values for all topics in each row.
-	forAll := without(s.Input.forAll, func(p conf.Edit) bool { return isOther(p) || HasValue(s.Input.comparison.scenario.Input.forAll, p) })
+	forAll := without(s.Input.forAll, func(p conf.Edit) bool {
+		return isOther(p) || effect.HasValue(s.Input.comparison.scenario.Input.forAll, p)
+	})
 	hasOwn := map[string]bool{}
 	for _, p := range without(slices.Concat(s.Input.changes, s.SettingsSince(s.Input.comparison.scenario)), isOther) {
 		if p.Topic == "" {
@@ -157,7 +160,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 				if hasOwn[t.Name] || !reachesTopic(p, t, target) {
 					return false
 				}
-				return t.Was == nil && !HasValue(s.Input.comparison.scenario.Input.Settings, p) || t.Was != nil && changesValue(t, target)
+				return t.Was == nil && !effect.HasValue(s.Input.comparison.scenario.Input.Settings, p) || t.Was != nil && changesValue(t, target)
 			})
 		})
 	}

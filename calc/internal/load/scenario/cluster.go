@@ -44,7 +44,7 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 		errs = append(errs, &cluster.Problem{Text: ArgumentText(p)})
 	}
 	for _, p := range s.InvalidGoals {
-		errs = append(errs, InputError(p.Key, "%v", p))
+		errs = append(errs, cluster.InputError(p.Key, "%v", p))
 	}
 	if s.Input.Defaults != nil && s.Input.Defaults.Problems != nil { // further problems would be consequences
 		return c, errors.Join(errs...)
@@ -57,19 +57,19 @@ func (s *Scenario) cluster(defaults bool, open []string, o cluster.Options) (*Cl
 		case isOfBrokers(p):
 			c.Typed = append(c.Typed, p)
 		case p.Is("for"):
-			errs = append(errs, Invalid(p, "is not a setting", "use the flag --for"))
+			errs = append(errs, cluster.Invalid(p, "is not a setting", "use the flag --for"))
 		case s.Input.isUnreadOption(p):
-			errs = append(errs, InputError(p.Key, "%v", optionProblem(p)))
+			errs = append(errs, cluster.InputError(p.Key, "%v", optionProblem(p)))
 		case isOption && s.Input.ServiceID == "" && s.Input.Inventory.Service == "":
 			hint := "select a service, or remove it"
 			if p.Is("storage") {
 				hint = "use disk for the size of each broker's disk, or select a service"
 			}
-			errs = append(errs, Invalid(p, "applies only to a managed service", hint))
+			errs = append(errs, cluster.Invalid(p, "applies only to a managed service", hint))
 		case isOption:
 			options = append(options, p)
 		case p.Topic == "" && !notation.IsKey(p.Key) && notation.Nearest(p.Key) != core.NearestKey(strings.ToLower(p.Key)):
-			errs = append(errs, Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
+			errs = append(errs, cluster.Invalid(p, core.ProblemUnknownSetting, fmt.Sprintf("did you mean %s?", notation.Nearest(p.Key))))
 		default:
 			c.Typed = append(c.Typed, p)
 		}
@@ -155,16 +155,6 @@ func ArgumentText(p *units.FieldError) string {
 	return subject + ": " + p.Problem
 }
 
-// Invalid returns the problem of a setting.
-func Invalid(p conf.Edit, problem, hint string) error {
-	return &cluster.Problem{Text: invalid(p, problem, hint).Error(), Setting: p.Target()}
-}
-
 func invalid(p conf.Edit, problem, hint string) *units.FieldError {
 	return &units.FieldError{Key: p.Target(), Value: p.Value, Problem: problem, Hint: hint}
-}
-
-// InputError returns a problem that concerns a key as a whole.
-func InputError(key, format string, args ...any) error {
-	return &cluster.Problem{Text: fmt.Sprintf(format, args...), Setting: key}
 }

@@ -11,17 +11,6 @@ import (
 
 // This file treats the topics that steps create like all others.
 
-// withCreated returns the topics of a description, followed by those that its steps create.
-func withCreated(d *cluster.Description) []cluster.Topic {
-	topics := slices.Clip(d.Topics)
-	for _, change := range d.Changes {
-		if create, ok := change.Do.(cluster.Create); ok {
-			topics = append(topics, create.Topic)
-		}
-	}
-	return topics
-}
-
 // editCreated changes each topic that one of some steps creates.
 func editCreated(changes []cluster.Change, edit func(*cluster.Topic)) {
 	for i := range changes {

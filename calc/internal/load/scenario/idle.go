@@ -86,7 +86,7 @@ func isIdle(s *core.Scenario, offer *provider.Service, key string) bool {
 	if _, overridden := in.Given(row.Key); synonym != nil && overridden && !row.Own {
 		return true
 	}
-	if !row.Followed || offer != nil && !log.Compact && isCleanupKey(offer, row.Key) {
+	if !row.Followed || offer != nil && !log.Compact && offer.CleansInPlaceOf(row.Key) {
 		return true
 	}
 	switch conf.IDOf(row.Key) {

@@ -192,7 +192,7 @@ func (o Offer) Refuses(in core.Input, change conf.Edits) bool {
 	}
 	changed := in
 	for _, p := range change {
-		if strings.HasPrefix(p.Key, "segment.") && !HasSegments(offer) {
+		if strings.HasPrefix(p.Key, "segment.") && !offer.HasSegments() {
 			return true
 		}
 		if !o.isSetByCustomers(p) {

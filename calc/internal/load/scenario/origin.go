@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 )
@@ -22,7 +23,6 @@ const (
 	Typed                   // by the user, also in a spreadsheet or a cluster description
 	Read                    // the files show that the topic has it today, as an override or not
 	Inherited               // from the brokers or the service
-	Inferred                // from the logs; only the simulation has it, and no [StatedTopic]
 	Solved                  // by the answer of a plan
 )
 
@@ -46,7 +46,7 @@ func (t StatedTopic) Origin(key string) Origin {
 		return Assumed
 	case t.lists(link.Solved, key):
 		return Solved
-	case HasValue(t.Today.reported, own[0]), t.Today.Complete && t.lists(link.MaybeInherited, key): // a link has only that list
+	case effect.HasValue(t.Today.reported, own[0]), t.Today.Complete && t.lists(link.MaybeInherited, key): // a link has only that list
 		return Read
 	}
 	today := t.Today.Overrides.Only(key)
@@ -60,7 +60,7 @@ func (t StatedTopic) Origin(key string) Origin {
 // IsPastedDefault reports whether one of the shared settings is known to be the brokers' value already.
 func (t StatedTopic) IsPastedDefault(p conf.Edit) bool {
 	row, _, _ := unnamedRow(p)
-	return HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
+	return effect.HasValue(t.Today.Brokers, p) || t.lists(link.Inherited, row.Key)
 }
 
 // asTyped takes a key off the lists of the settings that the user has not typed.
@@ -101,7 +101,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 	if err != nil {
 		return nil, c.Warnings, err
 	}
-	c.Description.Topics = withCreated(c.Description)
+	c.Description.Topics = cluster.WithCreated(c.Description)
 	runs, read := map[string]bool{}, map[string]inventory.Topic{}
 	for _, t := range s.Input.Inventory.Topics {
 		runs[t.Name], read[t.Name] = t.Live, t
@@ -118,7 +118,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 		corrected = s.base.SettingsSince(s)
 	}
 	isUnchanged := func(today TopicToday, p conf.Edit) bool {
-		return HasValue(today.Brokers, p) && !corrected.Of(p.Topic).Has(p.Key)
+		return effect.HasValue(today.Brokers, p) && !corrected.Of(p.Topic).Has(p.Key)
 	}
 	forAll := without(shared.Edits(), func(p conf.Edit) bool { return isUnchanged(s.Today().Topic(""), p) })
 	assumed := cluster.ChoicesOf(c.Description).Partitions
@@ -145,7 +145,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	own := slices.Clip(s.Input.Topics)
 	if s.Input.HasRows && len(s.Input.Files) > 0 {
-		for _, t := range withCreated(s.mergeAll(false).Description) {
+		for _, t := range cluster.WithCreated(s.mergeAll(false).Description) {
 			if cluster.IsUserTopic(&t) && !slices.Contains(own, t.Name) {
 				own = append(own, t.Name)
 			}

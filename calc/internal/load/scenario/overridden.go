@@ -9,7 +9,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the settings without a name that reach no topic, because each has its own value.
@@ -82,11 +81,11 @@ func (in *Input) Overridden(o Omissions) (keys []string) {
 		_, synonym, _ := unnamedRow(p)
 		return synonym == nil
 	})
-	for _, t := range withCreated(o.Description) {
+	for _, t := range cluster.WithCreated(o.Description) {
 		if cluster.IsUserTopic(&t) {
 			topics = append(topics, t.Name)
 			unreached = without(unreached, func(p conf.Edit) bool {
-				_, shadowed := shadowOf(cluster.InputOf(o.Description, &t), p.Key)
+				_, shadowed := effect.ShadowOf(cluster.InputOf(o.Description, &t), p.Key)
 				return !shadowed
 			})
 		}
@@ -106,21 +105,6 @@ func (in *Input) Overridden(o Omissions) (keys []string) {
 	return keys
 }
 
-// shadowOf returns the setting that overrides a broker config, such as log.retention.ms for log.retention.hours.
-func shadowOf(in core.Input, brokerKey string) (by conf.Edit, shadowed bool) {
-	row, _, _ := core.SettingOf(brokerKey)
-	keys := []string{row.Key}
-	for _, s := range row.Inherits {
-		keys = append(keys, s.Key)
-	}
-	for _, key := range keys[:slices.Index(keys, brokerKey)] {
-		if value, given := in.Given(key); given && value != in.Get(brokerKey) {
-			return conf.Edit{Key: key, Value: value}, true
-		}
-	}
-	return by, false
-}
-
 // isOfSelected reports whether a setting without a name applies only to the selected topic in a question about one. Among named
 // topics, it is the default of all.
 func (in *Input) isOfSelected(key string) bool {
@@ -138,61 +122,4 @@ func (in *Input) LeftOut(o Omissions) (topics []string) {
 		}
 	}
 	return topics
-}
-
-// Override is a broker config of a change that reaches no topic, because a key of higher precedence is set.
-type Override struct {
-	Changed string // the broker config
-	By      string // the key that wins
-	// Instead is the topic config with the value of the change. It is empty unless the user has typed By, because a file shows an
-	// override that somebody has chosen.
-	Instead conf.Edit
-	Deletes bool // Instead deletes records
-}
-
-// OverriddenChanges returns those of a change. isWhole reports that it changes nothing else.
-func (s *Scenario) OverriddenChanges() (all []Override, isWhole bool) {
-	today := s.BeforeChange()
-	if today == nil {
-		return nil, false
-	}
-	changes := s.SettingsSince(today)
-	for _, p := range changes {
-		if _, synonym, _ := core.SettingOf(p.Key); synonym == nil {
-			continue
-		}
-		o, isOverridden := s.overrideOf(p)
-		if isOverridden && !changes.Has(o.By) && !changes.Of(p.Topic).Has(o.By) { // otherwise that key makes the change
-			all = append(all, o)
-		}
-	}
-	return all, len(all) == len(changes) && s.Input.Factors() == nil && len(s.Input.Files) == len(today.Input.Files)
-}
-
-// overrideOf reports whether another key overrides a broker config for every topic that it is set for.
-func (s *Scenario) overrideOf(p conf.Edit) (o Override, isOverridden bool) {
-	topic, key := p.Topic, p.Key
-	row, _, _ := core.SettingOf(key)
-	value, _ := core.InputOf(conf.Edits{p.For("")}).KafkaValue(row.Key)
-	if ms, err := units.ParseMillis(value); err == nil && row.Kind == core.KindDuration {
-		value = ms.Text()
-	}
-	instead := conf.Edit{Topic: topic, Key: row.Key, Value: value}
-	d, only := s.Described(Plan{}), cmp.Or(topic, s.Input.Selected)
-	for _, t := range withCreated(d) {
-		if !cluster.IsUserTopic(&t) || only != "" && t.Name != only {
-			continue
-		}
-		in := cluster.InputOf(d, &t)
-		by, shadowed := shadowOf(in, key)
-		if !shadowed {
-			return Override{}, false
-		}
-		o.Changed, o.By = p.Target(), cmp.Or(o.By, by.Key)
-		o.Deletes = o.Deletes || effect.OfSettings(in, instead).Deletes()
-	}
-	if s.Given(o.By) != nil {
-		o.Instead = instead
-	}
-	return o, o.By != ""
 }

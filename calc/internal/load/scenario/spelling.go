@@ -3,7 +3,6 @@ package scenario
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
@@ -12,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/parse/notation"
 	"github.com/partsize/partsize/calc/kafkaconf"
 	"github.com/partsize/partsize/calc/link"
-	"github.com/partsize/partsize/calc/units"
 )
 
 // This file says how values were typed: with a second meaning, which a question can try, under a misleading name, or twice.
@@ -99,21 +97,4 @@ func (in *Input) LimitReading() string {
 		}
 	}
 	return ""
-}
-
-// ReplacedRetentions returns the running topics whose own retention time a typed one for all topics replaces. It may have been meant as
-// the brokers' default.
-func (in *Input) ReplacedRetentions() (topics []string) {
-	typed := conf.RetentionMs.ToText(valueOf(in.Settings, "retention.ms"))
-	wanted, err := units.ParseMillis(typed.Value)
-	if err != nil || len(in.Inventory.Sizes) == 0 {
-		return nil
-	}
-	for i := range in.Inventory.Topics {
-		t := &in.Inventory.Topics[i]
-		if value, _ := valueInFile(t, typed.Key); value != "" && value != strconv.FormatInt(int64(wanted), 10) {
-			topics = append(topics, t.Name)
-		}
-	}
-	return topics
 }

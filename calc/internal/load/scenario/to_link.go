@@ -100,7 +100,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		today := s.Today().Topic(t.Name)
 		for _, p := range today.reported {
-			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && HasValue(t.Settings.Edits(), p) {
+			if _, isOwn := read[t.Name].Setting(p.Key); today.Complete && !isOwn && today.Overrides.Get(p.Key) == "" && effect.HasValue(t.Settings.Edits(), p) {
 				keys[kafkaconf.OriginUnclear] = append(keys[kafkaconf.OriginUnclear], p.Key)
 			}
 		}

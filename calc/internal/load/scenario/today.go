@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/conf/keyset"
+	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
@@ -84,10 +85,10 @@ func (t measurements) DiskUsed() string { return t.used.Typed.Value }
 // UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
 // It is 0 without that setting, and for a share of disks that differ in size.
 func (t Today) UsedBytes() units.Bytes {
-	return cmp.Or(t.used.bytes, units.Bytes(intmath.MulDiv(int64(t.used.disk), t.used.share, Whole)))
+	return cmp.Or(t.used.bytes, units.Bytes(intmath.MulDiv(int64(t.used.disk), t.used.share, figure.Whole)))
 }
 
-// UsedShare returns the value of [UsedKey] as a part of [Whole], or 0.
+// UsedShare returns the value of [UsedKey] as a part of [figure.Whole], or 0.
 func (t Today) UsedShare() int64 { return t.used.share }
 
 // UsedText returns the value of [UsedKey] as it was read. A size is followed by its share, and a plain number by its size.

@@ -71,7 +71,7 @@ func restoreLoads(m *cluster.Merged, topics []provider.Topic, groups map[string]
 // groupsOf returns, for each numbered topic of a description, the name by which the settings address all of its group.
 func groupsOf(d *cluster.Description) map[string]string {
 	groups := map[string]string{}
-	for _, t := range withCreated(d) {
+	for _, t := range cluster.WithCreated(d) {
 		for n := 1; n <= t.Count && t.Count > 1; n++ {
 			groups[t.Name+"-"+strconv.Itoa(n)] = t.Name
 		}

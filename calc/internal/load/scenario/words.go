@@ -212,9 +212,9 @@ func withOverhead(settings conf.Edits, overheads map[string]int64) conf.Edits {
 	if len(overheads) == 0 {
 		return settings
 	}
-	factor := int64(Whole)
+	factor := int64(figure.Whole)
 	for _, share := range slices.Sorted(maps.Values(overheads)) {
-		factor = intmath.MulDivUp(factor, Whole+share, Whole)
+		factor = intmath.MulDivUp(factor, figure.Whole+share, figure.Whole)
 	}
-	return append(settings, conf.Overhead.ToText(textfmt.Decimal(factor-Whole, 2)+"%"))
+	return append(settings, conf.Overhead.ToText(textfmt.Decimal(factor-figure.Whole, 2)+"%"))
 }

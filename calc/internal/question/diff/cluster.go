@@ -6,10 +6,10 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/internal/wording/changes"
+	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -32,7 +32,7 @@ func brokerChanges(before, after *side) (all []changes.Brokers) {
 		add("disk", true, int64(old.Disk()), int64(now.Disk()))
 		add("volumes", true, int64(old.FewestDirs()), int64(now.FewestDirs()))
 	}
-	add(scenario.MaxDiskKey, autoscales, int64(oldMaximum), int64(maximum))
+	add(provider.MaxDiskKey, autoscales, int64(oldMaximum), int64(maximum))
 	add("racks", counted, int64(len(old.Racks())), int64(len(now.Racks())))
 	add("disk.total", counted && all == nil, int64(old.Capacity()), int64(now.Capacity()))
 	from, to := smallerDir(old, now)

@@ -8,7 +8,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/goal"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -427,5 +426,5 @@ func placementError(err error) error {
 	if err == usage.ErrStopped {
 		return err
 	}
-	return scenario.InputError("brokers", "the replicas cannot be placed: %v", err)
+	return cluster.InputError("brokers", "the replicas cannot be placed: %v", err)
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/why"
@@ -33,7 +32,7 @@ func suspectsAt(r *provider.Request) (all []Suspect) {
 		s := Suspect{Name: t.Name, Input: r.Input(i)}
 		s.AnyTime = unasked && !t.Config.IsSet(conf.RetentionMs) && !s.Input.HasThroughput() // with one, the answer shows the default time
 		if unasked && !t.Config.IsSet(conf.RetentionBytes) {
-			s.LimitOrigin = scenario.Inherited
+			s.limit = serviceLimit
 		}
 		all = append(all, s)
 	}
@@ -58,7 +57,7 @@ func addServiceFaults(d *brief.Draft, r *provider.Request, brokers int) {
 
 // AtService leaves out the faults that only Kafka's brokers have, if a service runs others. offer may be nil.
 func AtService(offer *provider.Service, faults []brief.Entry) []brief.Entry {
-	if scenario.RunsKafka(offer) {
+	if offer.RunsKafka() {
 		return faults
 	}
 	return slices.DeleteFunc(faults, IsTooManyMaps)
@@ -71,7 +70,7 @@ func AddDefaultLimit(d *brief.Draft, r *provider.Request, topic string) {
 		if topic != "" && t.Name != topic {
 			continue
 		}
-		if t.LimitOrigin == scenario.Inherited && r.Topics[i].Config.IsSet(conf.RetentionMs) && IsCutBySize(t.Input, t.Input.HasThroughput()) {
+		if t.limit == serviceLimit && r.Topics[i].Config.IsSet(conf.RetentionMs) && IsCutBySize(t.Input, t.Input.HasThroughput()) {
 			if len(r.Topics) == 1 {
 				t.Name = ""
 			}
@@ -112,7 +111,7 @@ func shortRetention(t Suspect, keep units.Millis) (entry brief.Entry, found bool
 	case log.RetentionMs < keep-keep/20:
 		cut := brief.CutShort{Topic: topicWords(t.Name), Kept: log.RetentionMs, Wanted: keep, ByTime: true}
 		return brief.Entry{Rank: brief.Loss, Clause: brief.KeptOnly{Kept: cut.Kept, Wanted: keep}, Says: cut}, true
-	case t.LimitOrigin == scenario.Inherited && log.RetentionBytes >= 0 && !t.Input.HasThroughput():
+	case t.limit == serviceLimit && log.RetentionBytes >= 0 && !t.Input.HasThroughput():
 		rate := units.ByteRate(intmath.MulDiv(int64(log.RetentionBytes), 1000, int64(max(log.RetentionMs, 1))))
 		open := brief.MayCutShort{Topic: topicWords(t.Name), Wanted: log.RetentionMs, Limit: log.RetentionBytes, Rate: rate}
 		return brief.Entry{Rank: brief.Warning, Causes: []brief.Part{open}}, true

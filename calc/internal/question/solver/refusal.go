@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/upload"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/solver/search"
@@ -19,7 +18,7 @@ func (w words) refusal(err error) error {
 	case *search.Unplaceable:
 		return placementProblem(reason.Cause)
 	case *search.RemoteLimitTooLow:
-		return scenario.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
+		return cluster.InputError("retention.bytes", "retention.bytes=%s deletes records of topic %q before its local retention time ends; raise it to at least %s",
 			reason.Has.ShortText(), reason.Topic, w.problem.Units().SettingUp(reason.Needs))
 	case *search.Unbounded:
 		var errs []error
@@ -30,9 +29,9 @@ func (w words) refusal(err error) error {
 	}
 	switch err {
 	case search.ErrTooLarge:
-		return scenario.InputError("topic.produce", "the topics exceed the limit of 2 EiB; lower the throughput or the retention")
+		return cluster.InputError("topic.produce", "the topics exceed the limit of 2 EiB; lower the throughput or the retention")
 	case search.ErrReservesTheSame:
-		return scenario.InputError("retention.ms", "without a retention time, the throughput does not change what %s reserves; set retention.ms, such as 3d",
+		return cluster.InputError("retention.ms", "without a retention time, the throughput does not change what %s reserves; set retention.ms, such as 3d",
 			w.problem.Service().Offer.Name)
 	}
 	return err
@@ -43,7 +42,7 @@ func placementProblem(err error) error {
 	if err == nil || err == usage.ErrStopped {
 		return err
 	}
-	return scenario.InputError("brokers", "%v", err)
+	return cluster.InputError("brokers", "%v", err)
 }
 
 // unbounded returns the problem of a topic that does not reach a steady state. It names the cause, and the setting that would limit the

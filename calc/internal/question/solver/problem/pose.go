@@ -67,7 +67,7 @@ func (po poser) pose(meter *progress.Meter) error {
 	topics := p.topicStates(!p.hasWrites())
 	var targetErr error
 	if p.target, targetErr = po.chooseTarget(topics); p.OrdersReservation() && len(p.topics.Topics) == 0 {
-		return scenario.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
+		return cluster.InputError("partitions", "no topic is specified; set partitions and retention.bytes, or pass a file with topics")
 	}
 	if p.target != "" {
 		targetErr = po.applyTarget(topics)
@@ -101,12 +101,12 @@ func (po poser) pose(meter *progress.Meter) error {
 func (q Question) check() error {
 	var errs []error
 	if q.For == "partitions" {
-		errs = append(errs, scenario.InputError("for", `cannot solve for partitions; "partsize check --details" shows how many a service allows`))
+		errs = append(errs, cluster.InputError("for", `cannot solve for partitions; "partsize check --details" shows how many a service allows`))
 	} else if !slices.Contains([]Target{"", Disk, Brokers, Retention, SizeLimit, Throughput}, q.For) {
-		errs = append(errs, scenario.InputError("for", "cannot solve for %q; use disk, brokers, retention, retention.bytes or throughput", q.For))
+		errs = append(errs, cluster.InputError("for", "cannot solve for %q; use disk, brokers, retention, retention.bytes or throughput", q.For))
 	}
 	if q.Seeds < 0 || q.Seeds > cluster.MaxDraws {
-		errs = append(errs, scenario.InputError("seeds", "the number of seeds must be from 1 to %d", cluster.MaxDraws))
+		errs = append(errs, cluster.InputError("seeds", "the number of seeds must be from 1 to %d", cluster.MaxDraws))
 	}
 	return errors.Join(errs...)
 }
@@ -274,17 +274,17 @@ func (p *Problem) checkCluster() error {
 	brokers := conf.Brokers.To(int64(p.brokers))
 	switch rf := p.Replication(); {
 	case rf > maxBrokers:
-		errs = append(errs, scenario.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))
+		errs = append(errs, cluster.InputError("replication.factor", "replication.factor=%d exceeds the limit of %d brokers", rf, maxBrokers))
 	case p.BrokersAreOpen(): // the search starts with enough brokers
 	case p.brokers < rf:
-		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than replication.factor=%d", rf), fmt.Sprintf("use at least %d brokers, or lower the replication factor", rf)))
+		errs = append(errs, cluster.Invalid(brokers, fmt.Sprintf("is less than replication.factor=%d", rf), fmt.Sprintf("use at least %d brokers, or lower the replication factor", rf)))
 	case p.brokers < p.racks:
-		errs = append(errs, scenario.Invalid(brokers, fmt.Sprintf("is less than racks=%d", p.racks), "use more brokers or fewer racks"))
+		errs = append(errs, cluster.Invalid(brokers, fmt.Sprintf("is less than racks=%d", p.racks), "use more brokers or fewer racks"))
 	case p.brokers < p.FewestBrokers():
-		errs = append(errs, scenario.Invalid(brokers, "leaves no broker after a failure", "use at least 2 brokers, or survive=none"))
+		errs = append(errs, cluster.Invalid(brokers, "leaves no broker after a failure", "use at least 2 brokers, or survive=none"))
 	}
 	if p.survive == usage.RackLost && p.racks < 2 {
-		errs = append(errs, scenario.InputError("racks", "survive=rack needs at least 2 racks; set racks, such as racks=3"))
+		errs = append(errs, cluster.InputError("racks", "survive=rack needs at least 2 racks; set racks, such as racks=3"))
 	}
 	return errors.Join(errs...)
 }

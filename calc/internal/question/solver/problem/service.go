@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/provider"
@@ -77,32 +76,32 @@ func (po poser) assumeServiceBrokers() {
 func (p *Problem) checkService() error {
 	// The brokers of a new plan with disks only stand for a total, which the answer names.
 	if in := p.scenario; p.question.For == Brokers && in.Offer().ChoosesBrokers() && (!in.Today().IsNew() || in.Input.HasTotalStorage()) {
-		return scenario.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Service.Name)
+		return cluster.InputError("for", "%s chooses the number of brokers; solve for disk to get the storage that the topics need", in.Offer().Service.Name)
 	}
 	if p.BrokersAreOpen() {
 		if rule := p.scenario.Offer().KeptByLayout("brokers"); rule != nil {
-			return scenario.InputError("for", "the number of brokers is fixed on %s. %s Solve for disk or retention instead", p.scenario.Offer().Service.Name, rule.Says)
+			return cluster.InputError("for", "the number of brokers is fixed on %s. %s Solve for disk or retention instead", p.scenario.Offer().Service.Name, rule.Says)
 		}
 	}
 	if p.service.PerBroker() {
 		return nil
 	}
 	if p.scenario.Offer().OneRetention() != nil && p.target == Retention && p.sparesSomeTopic() {
-		return scenario.InputError("for", "%s has one retention time for all topics on this plan; solve for that of all topics, or select another plan", p.service.Offer.Name)
+		return cluster.InputError("for", "%s has one retention time for all topics on this plan; solve for that of all topics, or select another plan", p.service.Offer.Name)
 	}
 	name, scope := p.service.Offer.Name, p.service.Limits.Scope
 	switch {
 	case !p.DiskIsOpen() && p.tiersUnknownPart():
-		return scenario.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
+		return cluster.InputError("service", "%s decides how much data stays on local disk, so only compacted topics can be sized for its disks; "+
 			"solve for disk to see how much it stores", name)
 	case p.LimitsReservation(), p.LimitsByTime() && !p.service.Offer.Cleans:
 		// retention.bytes can be solved for if it must fit reserved storage, or if it only has to keep the retention time. The latter
 		// does not hold on a service that deletes data by disk usage (Cleans).
 	case p.target == SizeLimit:
-		return scenario.InputError("service", "retention.bytes does not decide the storage of %s; set topic.produce, and solve for disk", name)
+		return cluster.InputError("service", "retention.bytes does not decide the storage of %s; set topic.produce, and solve for disk", name)
 	case p.BrokersAreOpen() || !p.DiskIsOpen() && scope != provider.InstanceStorage:
 		// Only the storage can be solved for, except that the disk of a whole instance also limits the retention and the throughput.
-		return scenario.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
+		return cluster.InputError("service", "%s does not sell disks per broker; solve for disk to get the storage that the topics need", name)
 	}
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/provider"
 )
@@ -112,7 +111,7 @@ func (po poser) openTarget(topics topicStates) (Target, error) {
 		p.adjustments.OnlyLoad = true
 		return Disk, nil
 	}
-	return "", scenario.InputError("brokers", "brokers and disk are both missing; set brokers to solve for the disk size, or disk to solve for the brokers")
+	return "", cluster.InputError("brokers", "brokers and disk are both missing; set brokers to solve for the disk size, or disk to solve for the brokers")
 }
 
 // targetForHardware is [poser.openTarget] if both the disk and the brokers are given.
@@ -128,12 +127,12 @@ func (p *Problem) targetForHardware(topics topicStates) (Target, error) {
 	case !topics.deleting:
 		return "", noRetentionToSolve()
 	}
-	return "", scenario.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
+	return "", cluster.InputError("for", "disk, brokers and retention are all specified, so there is nothing to solve for; "+
 		"remove one of them, or name the value to solve for. To check whether the disks fit, use \"partsize cluster\", or answer.Cluster in Go")
 }
 
 func noRetentionToSolve() error {
-	return scenario.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
+	return cluster.InputError("for", "compacted topics have no retention to solve for; remove disk or brokers to solve for it")
 }
 
 // checkStorage is [poser.checkHardware] for the disk, or for the storage of a service that reserves it by the size limits.
@@ -154,11 +153,11 @@ func (po poser) checkHardware(key string, known bool) error {
 	isSolved := p.target == Target(key)
 	switch {
 	case !isSolved && !known:
-		return scenario.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[key])
+		return cluster.InputError(key, "%s is missing; set it, such as %s", key, hardwareExamples[key])
 	case !isSolved, p.question.IgnoreSolved:
 		return nil
 	case p.input.Typed.Has(key):
-		return scenario.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key)
+		return cluster.InputError(key, "%s is specified and is also the value to solve for; remove %s, or solve for another value", key, key)
 	case known && !p.input.IsObserved: // a running cluster always has the value, so only other files need the warning
 		po.warn("the value of %s in the files is not used, because it is solved for", key)
 	}

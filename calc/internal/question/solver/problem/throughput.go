@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/limit"
 )
 
@@ -19,7 +18,7 @@ import (
 // checkThroughput requires a throughput, a measured size or a size limit for every topic whose throughput is not solved for.
 func (p *Problem) checkThroughput() error {
 	if p.CountsAtSolvedLimit() && cluster.HasDivisible(p.topics) {
-		return scenario.InputError("partitions", "retention.bytes applies per partition; set partitions to the number that disk.used is for")
+		return cluster.InputError("partitions", "retention.bytes applies per partition; set partitions to the number that disk.used is for")
 	}
 	if p.CountsAtSolvedLimit() {
 		return nil
@@ -61,13 +60,13 @@ func (p *Problem) checkThroughput() error {
 	case errs != nil || hasLoad || p.hasOnlyCompactedSizes() && p.disk > 0 && p.brokers > 0 && p.question.For == "":
 		return errors.Join(errs...)
 	case solved && !p.unknownRates.Any(): // no throughput is known, and none is missing
-		return scenario.InputError("retention.ms", "no topic is specified; set retention.ms, such as 7d, or pass a file with topics")
+		return cluster.InputError("retention.ms", "no topic is specified; set retention.ms, such as 7d, or pass a file with topics")
 	case p.unknownRates.Any(): // the topics have only their present sizes
 		g := p.unknownRates
 		g.Open = slices.Concat(g.Open, g.Limited)
-		return scenario.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", p.units), "."))
+		return cluster.InputError("topic.produce", "%s", strings.TrimSuffix(g.OpenText("nothing can be solved for", p.units), "."))
 	}
-	return scenario.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
+	return cluster.InputError("topic.produce", "no topic has a write throughput above 0; set a rate (topic.produce=50MB/s), "+
 		"a daily volume (topic.produce=400GB/d) or a measured size (topic.size=2TB)")
 }
 

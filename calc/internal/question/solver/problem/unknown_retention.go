@@ -7,7 +7,6 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -39,11 +38,11 @@ func (po poser) chooseVaried() error {
 	}
 	switch {
 	case deleting == nil:
-		return scenario.InputError("cleanup.policy", noRetention)
+		return cluster.InputError("cleanup.policy", noRetention)
 	case typed != "" && !p.question.IgnoreSolved && !p.inferred():
 		// A typed value contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's retention,
 		// from which the throughput of a measured size is inferred.
-		return scenario.InputError(typed, "%s is specified and is also the value to solve for; remove %s, or solve for another value", typed, typed)
+		return cluster.InputError(typed, "%s is specified and is also the value to solve for; remove %s, or solve for another value", typed, typed)
 	case inherited == nil:
 		p.varied = deleting
 	default:

@@ -6,7 +6,6 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -40,11 +39,11 @@ func (po poser) chooseLimited() error {
 		return nil
 	case typed != "" && p.question.For != SizeLimit:
 		// The user asked for a retention time, and the size limit became the target only for lack of a throughput.
-		return scenario.InputError("topic.produce", "the retention time depends on the write throughput; set it, such as topic.produce=5MB/s")
+		return cluster.InputError("topic.produce", "the retention time depends on the write throughput; set it, such as topic.produce=5MB/s")
 	case typed != "":
-		return scenario.InputError(typed, "%s is specified and is also the value to solve for; remove it, or set topic.produce and solve for retention", typed)
+		return cluster.InputError(typed, "%s is specified and is also the value to solve for; remove it, or set topic.produce and solve for retention", typed)
 	}
-	return scenario.InputError("cleanup.policy", noRetention)
+	return cluster.InputError("cleanup.policy", noRetention)
 }
 
 // chooseTimed keeps the varied topics that have a throughput and a retention time.
@@ -62,7 +61,7 @@ func (po poser) chooseTimed() error {
 	if p.service.Limits.Scope == provider.ReservedStorage {
 		key = "storage"
 	}
-	return scenario.InputError(key, "%[1]s is missing; set it, such as %[1]s=2TB, or set topic.produce and retention.ms for the limit that keeps that time", key)
+	return cluster.InputError(key, "%[1]s is missing; set it, such as %[1]s=2TB, or set topic.produce and retention.ms for the limit that keeps that time", key)
 }
 
 // countVariedApart counts the topics whose size limit is solved for at that limit, even if disk.used includes what they store today.

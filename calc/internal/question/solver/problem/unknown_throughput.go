@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 )
 
 // This file has what applies only if the throughput is solved for.
@@ -13,7 +12,7 @@ import (
 func (p *Problem) checkScaledTopic() error {
 	i, err := p.chosenIndex()
 	if name := p.question.Topic; err == nil && p.topics.Topics[i].Produce.Zero() {
-		return scenario.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
+		return cluster.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
 	}
 	return err
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 )
@@ -82,14 +81,14 @@ func (po poser) chooseTopic() error {
 	// The key is empty for a topic that is only compacted. On a repartition topic, a limit would delete records that Kafka Streams has
 	// not processed yet.
 	case key == "" || estimate.IsRepartition(name):
-		return scenario.InputError("topic", "topic %q is only compacted, or is purged by Kafka Streams; choose a topic with a retention", name)
+		return cluster.InputError("topic", "topic %q is only compacted, or is purged by Kafka Streams; choose a topic with a retention", name)
 	case p.target == Retention && !p.Written(t): // without writes, any retention time fits; a size limit needs no throughput
-		return scenario.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
+		return cluster.InputError(name+":topic.produce", "topic %q has no write throughput; set one, or choose another topic", name)
 	}
 	// A setting for the solved key contradicts the question. It does not if a form always sends it (IgnoreSolved), or if it is today's
 	// value, from which the throughput of a measured size is inferred.
 	if p.hasTyped(t, key) && !p.question.IgnoreSolved && !p.inferred() {
-		return scenario.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
+		return cluster.InputError(key, "%s:%s is specified and is also the value to solve for; remove it, or choose another topic", name, key)
 	}
 	return po.vary([]int{i})
 }
@@ -106,9 +105,9 @@ func (p *Problem) chosenIndex() (int, error) {
 		}
 	}
 	if names == nil {
-		return 0, scenario.InputError("topic", "unknown topic %q; the input names no topic, so remove --topic", p.question.Topic)
+		return 0, cluster.InputError("topic", "unknown topic %q; the input names no topic, so remove --topic", p.question.Topic)
 	}
-	return 0, scenario.InputError("topic", "unknown topic %q; the input has %s", p.question.Topic, cluster.TopicList(names))
+	return 0, cluster.InputError("topic", "unknown topic %q; the input has %s", p.question.Topic, cluster.TopicList(names))
 }
 
 // vary makes some topics the only ones whose retention time or size limit is solved for.
