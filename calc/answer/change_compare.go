@@ -8,6 +8,8 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
+	"github.com/partsize/partsize/calc/internal/load/overlay"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -76,7 +78,7 @@ func (both *comparison) addToday(baseline, changed *scenario.Scenario) {
 	a.amend(func(d *brief.Draft) {
 		r.disks.AddBaseline(d)
 		r.addUnemptied(d)
-		for _, kept := range changed.KeptPools(baseline) { // the change may have been meant to replace them
+		for _, kept := range overlay.KeptPools(changed, baseline) { // the change may have been meant to replace them
 			d.Say(brief.Doubt, format.Sentence(kept))
 		}
 		d.Unused = unusedOnBothSides(d.Unused, baseline, both.today.unused)
@@ -152,7 +154,7 @@ func (s *Scenario) forBaseline() *Scenario {
 // addUnemptied adds to a draft why the export of a comparison cannot empty the brokers that it names.
 func (r *clusterResult) addUnemptied(d *brief.Draft) {
 	if changed := r.disks.Disks.Scenario; changed.Input.NamedRemovals() != nil {
-		r.rolloutGuide().AddUnemptied(d, changed.ReassignmentFrom(r.disks.Baseline.Disks.Scenario).GrowsDisks)
+		r.rolloutGuide().AddUnemptied(d, existing.ReassignmentOf(changed, r.disks.Baseline.Disks.Scenario).GrowsDisks)
 	}
 }
 

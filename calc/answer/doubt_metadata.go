@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/base/format"
+	"github.com/partsize/partsize/calc/internal/load/metadatarisk"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -16,7 +17,7 @@ import (
 
 // addMetadataRisk adds what the input shows about the retention of __remote_log_metadata.
 func addMetadataRisk(d *brief.Draft, j *job) {
-	risk := j.scenario.in.MetadataRisk(j.alive)
+	risk := metadatarisk.Of(j.scenario.in, j.alive)
 	if risk == nil {
 		return
 	}
@@ -43,7 +44,7 @@ func (s *Scenario) Risks(ctx context.Context) (sentences []string) { return s.ri
 func (s *Scenario) risks(ctx context.Context, losing []string) (sentences []string) {
 	j := &job{ctx, s}
 	var w brief.Words
-	risk := s.in.MetadataRisk(j.alive)
+	risk := metadatarisk.Of(s.in, j.alive)
 	switch {
 	case risk == nil:
 	case risk.Orphans:

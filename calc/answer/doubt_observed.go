@@ -9,6 +9,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/estimate"
 	"github.com/partsize/partsize/calc/internal/model/measured"
@@ -290,7 +291,7 @@ func (s *Scenario) deletion(settings conf.Edits) scan.Deletion {
 	if c == nil || len(settings) == 0 {
 		return scan.Deletion{}
 	}
-	return new(scan.Lender).Logs(c, s.in.RunningInventory(c), settings).Deletion()
+	return new(scan.Lender).Logs(c, existing.Inventory(s.in, c), settings).Deletion()
 }
 
 // addUnread adds the records that the settings of a question delete before a consumer group has read them. changed is the new

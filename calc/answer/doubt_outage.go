@@ -8,6 +8,7 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/metadatarisk"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -61,7 +62,7 @@ func (j *job) weighOutageOfSolution(q Question, a *Answer) {
 
 // noteToleratedOutage names the setting as unused, until [addToleratedOutage] simulates it.
 func noteToleratedOutage(d *brief.Draft, j *job, q Question) {
-	if j, _ = j.afterChange(q); !j.scenario.in.Input.OutageSparesDisks && j.scenario.in.Given(toleratedOutage) != nil && j.scenario.in.MetadataRisk(j.alive) == nil {
+	if j, _ = j.afterChange(q); !j.scenario.in.Input.OutageSparesDisks && j.scenario.in.Given(toleratedOutage) != nil && metadatarisk.Of(j.scenario.in, j.alive) == nil {
 		d.Unused = append(d.Unused, toleratedOutage)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -124,7 +125,7 @@ func (r *resolvedPlan) addMoves(ctx context.Context, e *Exported, t *TopicChange
 	before, after := t.factors()
 	switch {
 	case 0 < after && after < before:
-		r.needs = scenario.Reassignment{Needed: true, Lowered: []string{cmp.Or(t.Name, cluster.DefaultTopic)}}
+		r.needs = existing.Reassignment{Needed: true, Lowered: []string{cmp.Or(t.Name, cluster.DefaultTopic)}}
 	case 0 < before && before < after:
 		r.needs.Needed = true
 	case r.today == nil && e.Text != "": // the settings of the brokers may only describe them

@@ -10,7 +10,7 @@ import (
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
@@ -137,10 +137,10 @@ func (r *resolvedPlan) minimums() (all []advice.Minimum) {
 	}
 	waiting := r.order.topicsThat(exportPart.follows)
 	for _, name := range slices.Sorted(maps.Keys(r.guide.FewestReplicas)) {
-		m := r.source.in.MinInSyncOf(name, r.read[name], stated)
+		m := existing.MinInSyncOf(r.source.in, name, r.read[name], stated)
 		// Unless the steps set it before the moves, the config export may or may not have been run.
 		if set := r.order.sets[name]; set > m.Value || set > 0 && r.isChange() && !slices.Contains(waiting, name) {
-			m = scenario.MinInSync{Value: set}
+			m = existing.MinInSync{Value: set}
 		}
 		all = append(all, advice.Minimum{Topic: name, Replicas: r.guide.FewestReplicas[name], Value: m.Value, Inherited: m.Inherited})
 	}

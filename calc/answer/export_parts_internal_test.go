@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/question/fit"
@@ -116,7 +117,7 @@ func TestGuardsAnUnknownSizeFreesNoSpace(t *testing.T) {
 
 func TestGuardsConfigsWaitOnlyForMovesThatTheExportHas(t *testing.T) {
 	t.Parallel()
-	for needs, waits := range map[*scenario.Reassignment]bool{{}: false, {Needed: true}: true, {Needed: true, AddsBrokers: true}: false} {
+	for needs, waits := range map[*existing.Reassignment]bool{{}: false, {Needed: true}: true, {Needed: true, AddsBrokers: true}: false} {
 		r := resolvedPlan{needs: *needs, order: exportOrder{parts: []exportPart{{topic: "orders", space: needsSpace}}}}
 		assert.Equal(t, waits, r.movesFirst() != "", needs)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/partsize/partsize/calc/fleet"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
@@ -109,7 +110,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	p := planExport{resolved: r, format: format, current: func(string) effect.Config { return nil }}
 	p.losses.limits, p.shared = r.sizeLimits(ctx), topicsByResource(s.Inventory())
 	if r.today != nil {
-		p.current = r.baseline().CurrentConfigs()
+		p.current = existing.Configs(r.baseline())
 	}
 	r.read = map[string]*inventory.Topic{}
 	for i, t := range s.Inventory().Topics {
@@ -496,7 +497,7 @@ func (p *planExport) review() {
 		first = append(first, fmt.Sprintf("The plan has only the disk usage of the existing topics, so repeat the command with %s for %s. %s",
 			advice.PlaceholderTopic, p.resolved.eachUndescribed(), neverShorten))
 		p.Incomplete = true
-	} else if p.resolved.source.in.ChangesUndescribed() {
+	} else if existing.ChangesUndescribed(p.resolved.source.in) {
 		first = append(first, "Changes to the existing topics are not included, because the plan has only their disk usage.")
 		p.Incomplete = true
 	}

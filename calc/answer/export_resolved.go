@@ -6,6 +6,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/rollout"
@@ -21,7 +22,7 @@ type resolvedPlan struct {
 	answered map[string]conf.Edits // the counts and the solved retention of each topic
 
 	today          *scenario.Scenario // the cluster that the scenario changes, or nil
-	needs          scenario.Reassignment
+	needs          existing.Reassignment
 	change         *Change // nil unless a comparison is exported
 	describesToday bool    // the settings of today are no part of that change
 
@@ -89,9 +90,9 @@ func (r *resolvedPlan) resolve(ctx context.Context, s *Scenario, a *Answer) (err
 // findNeeds notes what the scenario does to the replicas that exist.
 func (r *resolvedPlan) findNeeds() {
 	today := r.baseline()
-	r.needs = r.source.forSelected().in.ReassignmentFrom(today)
+	r.needs = existing.ReassignmentOf(r.source.forSelected().in, today)
 	if today != nil && r.solution() != nil {
-		solved := r.solved().in.ReassignmentFrom(today)
+		solved := existing.ReassignmentOf(r.solved().in, today)
 		r.needs.AddsBrokers, r.needs.GrowsDisks = solved.AddsBrokers, solved.GrowsDisks
 	}
 }
@@ -160,7 +161,7 @@ func (r *resolvedPlan) solved() *Scenario {
 			settings = append(settings, conf.Brokers.To(int64(*solution.Brokers)))
 		} else if solution.SolvedFor == sizing.Disk && solution.DiskBytes != nil {
 			disks := s.in.Offer().DiskSettings(*solution.DiskBytes, units.Bytes.ShortText)
-			if !s.in.Input.KeepsReplicas() || s.with(disks...).in.ReassignmentFrom(r.baseline()).GrowsDisks { // real disks that are large enough stay
+			if !s.in.Input.KeepsReplicas() || existing.ReassignmentOf(s.with(disks...).in, r.baseline()).GrowsDisks { // real disks that are large enough stay
 				settings = append(settings, disks...)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/partsize/partsize/calc/export"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/advice"
 	"github.com/partsize/partsize/calc/internal/model/effect"
@@ -190,7 +191,7 @@ const neverShorten = "Never shorten an internal or a repartition topic."
 
 // undescribedChange returns the change of that data, with a placeholder for the name.
 func (r *resolvedPlan) undescribedChange() *TopicChange {
-	before, after := r.source.in.UndescribedConfigs()
+	before, after := existing.UndescribedConfigs(r.source.in)
 	change := &TopicChange{Name: advice.PlaceholderTopic}
 	for _, key := range slices.Sorted(maps.Keys(after)) {
 		if slices.Contains(countKeys, key) {

@@ -6,6 +6,7 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/idle"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -16,7 +17,7 @@ import (
 
 // addUnused names the user's settings that have no effect on any topic of a question.
 func addUnused(d *brief.Draft, s *scenario.Scenario, o scenario.Omissions) {
-	d.Unused = slices.Concat(d.Unused, s.Idle(o, s.Offer().Service), s.Input.Overridden(o))
+	d.Unused = slices.Concat(d.Unused, idle.Keys(s, o, s.Offer().Service), s.Input.Overridden(o))
 	addInferredTopic(d, s.Input.InferredFrom())
 	addLeftOut(d, s, o)
 }
@@ -26,18 +27,18 @@ func addUnusedByService(d *brief.Draft, s *scenario.Scenario, o scenario.Omissio
 	d.Unused = append(d.Unused, s.Input.Overridden(o)...)
 	addInferredTopic(d, s.Input.InferredFrom())
 	if offer, err := provider.ServiceOf(service); err == nil { // of all services, some limit almost any setting
-		d.Unused = append(d.Unused, s.Idle(o, offer)...)
+		d.Unused = append(d.Unused, idle.Keys(s, o, offer)...)
 	}
 }
 
 // addUnusedByChange is [addUnused] for a comparison. o is of the changed side.
 func addUnusedByChange(d *brief.Draft, today, changed *scenario.Scenario, o scenario.Omissions) {
-	idle := changed.Idle(o, changed.Offer().Service)
-	fit.AddIdleChange(d, today, changed, idle)
-	idle = append(idle, changed.Input.Overridden(o)...)
-	d.Unused = append(d.Unused, unusedOnBothSides(idle, today, func() []string {
+	keys := idle.Keys(changed, o, changed.Offer().Service)
+	fit.AddIdleChange(d, today, changed, keys)
+	keys = append(keys, changed.Input.Overridden(o)...)
+	d.Unused = append(d.Unused, unusedOnBothSides(keys, today, func() []string {
 		before := today.Omissions(scenario.Plan{OneTopic: true})
-		return append(today.Idle(before, today.Offer().Service), today.Input.Overridden(before)...)
+		return append(idle.Keys(today, before, today.Offer().Service), today.Input.Overridden(before)...)
 	})...)
 	addInferredTopic(d, today.Input.InferredFrom())
 	addLeftOut(d, changed, o)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/existing"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
@@ -65,7 +66,7 @@ func (a *Answer) withExportStep(b *brief.Brief, j *job, today, changed *scenario
 		if r, isCluster := a.result.(*clusterResult); isCluster && cluster.IsLevel(r.logDirs) && cluster.RemovedBrokers(r.disks.Description()) == nil {
 			return b
 		}
-		if r := changed.ReassignmentFrom(today); !r.Planned || r.AddsDirs || r.DropsDirs || r.Lowered != nil {
+		if r := existing.ReassignmentOf(changed, today); !r.Planned || r.AddsDirs || r.DropsDirs || r.Lowered != nil {
 			return b
 		}
 		step = brief.Step{Type: "export … --format reassignment", For: "the moves for this change"}

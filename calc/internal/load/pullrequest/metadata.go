@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/conf"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/load/metadatarisk"
 	"github.com/partsize/partsize/calc/internal/model/effect"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/inventory"
@@ -14,26 +14,26 @@ import (
 
 const tieringKey = "remote.log.storage.system.enable"
 
-// MetadataChange is the risk to remote segments before and after a change. Each is as in [Scenario.MetadataRisk].
+// MetadataChange is the risk to remote segments before and after a change. Each is as in [metadatarisk.Of].
 type MetadataChange struct {
-	Before, After *scenario.MetadataRisk
+	Before, After *metadatarisk.Risk
 	// Gaps has one if the new files are safe only with a retention that the brokers do not apply to the existing topic.
 	// After is then for the old retention.
 	Gaps []gap.Gap
 }
 
-// Metadata runs the metadata check on both sides. wanted is as in [Scenario.MetadataRisk].
+// Metadata runs the metadata check on both sides. wanted is as in [metadatarisk.Of].
 //
 // Source: TopicBasedRemoteLogMetadataManager, which reads the rlmm.config retention only to create the topic.
 func (c *Change) Metadata(wanted func() bool) MetadataChange {
-	m := MetadataChange{Before: c.before.scenario.MetadataRisk(wanted), After: c.after.scenario.MetadataRisk(wanted)}
+	m := MetadataChange{Before: metadatarisk.Of(c.before.scenario, wanted), After: metadatarisk.Of(c.after.scenario, wanted)}
 	old := c.before.brokerValue(effect.MetadataRetention)
 	now := c.after.brokerValue(effect.MetadataRetention)
 	exists := m.Before != nil || isBool(c.before.brokerValue(tieringKey), true)
 	if !exists || old == "" || old == now || m.After != nil && m.After.Orphans || c.after.scenario.Input.Settings.Has(effect.MetadataRetention) {
 		return m
 	}
-	unchanged := c.after.scenario.With(nil, conf.Edits{conf.RlmmConfigRemoteLogMetadataTopicRetentionMs.ToText(old)}).MetadataRisk(wanted)
+	unchanged := metadatarisk.Of(c.after.scenario.With(nil, conf.Edits{conf.RlmmConfigRemoteLogMetadataTopicRetentionMs.ToText(old)}), wanted)
 	if unchanged != nil && unchanged.Orphans {
 		m.After = unchanged
 		m.Gaps = []gap.Gap{{

@@ -91,7 +91,7 @@ func (s *Scenario) Autoscales() bool {
 
 // managedDisks returns the brokers of the input, each with the one disk that it has at a managed service.
 func (s *Scenario) managedDisks() usage.Cluster {
-	d := s.mergeAll(false).Description
+	d := s.Description()
 	if s.Given("volumes") == nil {
 		cluster.JoinDirs(d)
 	}
@@ -118,7 +118,7 @@ func (c *Cluster) autoscale(isToday bool, today func() usage.Running) {
 	if s.Today().DiskUsed() == "" { // that is a part of the disk in the input
 		isTyped := func(t cluster.Topic) bool { return t.Present == nil && t.HasThroughput() }
 		a.IsSteady = s.Today().StartsSteady(c.Description) || isToday && slices.ContainsFunc(c.Description.Topics, isTyped)
-		if measured := cluster.MeasuredFullest(s.mergeAll(false).Description).Peak; measured > a.Bought { // the disks have grown since
+		if measured := cluster.MeasuredFullest(s.Description()).Peak; measured > a.Bought { // the disks have grown since
 			a.Start = a.Holding(measured)
 		}
 	}
@@ -145,7 +145,7 @@ func (s *Scenario) fullestToday() usage.Running {
 	disks := s.managedDisks()
 	today := usage.Running{Size: disks.Disk(), Used: s.Today().UsedBytes()}
 	if s.Today().DiskUsed() == "" && s.Today().HasMeasuredSizes() {
-		today.Used = cluster.MeasuredFullest(s.mergeAll(false).Description).Peak
+		today.Used = cluster.MeasuredFullest(s.Description()).Peak
 	}
 	if a, isOn := s.AutoscalingOn("").Policy(disks); isOn {
 		if s.Today().DiskUsed() == "" && today.Used > today.Size { // the disks have grown since

@@ -63,7 +63,7 @@ func (s *Scenario) ReachingSomeTopic(baseline *Scenario) *Scenario {
 
 // eachTopicHas reports whether a figure was typed with the name of every topic.
 func (s *Scenario) eachTopicHas(figure string) bool {
-	return !slices.ContainsFunc(s.mergeAll(false).Description.Topics, func(t cluster.Topic) bool {
+	return !slices.ContainsFunc(s.Description().Topics, func(t cluster.Topic) bool {
 		return cluster.IsUserTopic(&t) && !slices.ContainsFunc(s.Input.Settings, func(p conf.Edit) bool {
 			return p.Topic == t.Name && figureOf(p.Key) == figure
 		})
@@ -137,7 +137,7 @@ func (s *Scenario) NamedFor(target string) (n Named) {
 	if !s.Input.IsCompared() || keys == nil || cluster.IsBrokerKey(target) || target == "throughput" && (hasFactorOfAll || s.Input.solvesFactor) {
 		return n
 	}
-	delta := cluster.DeltaOf(s.mergeAll(false).Description)
+	delta := cluster.DeltaOf(s.Description())
 	if delta == nil { // the question reports the problems
 		return n
 	}

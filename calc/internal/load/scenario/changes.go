@@ -58,7 +58,7 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 	if named == nil {
 		return
 	}
-	today := r.baseline.mergeAll(false).Description.Topics
+	today := r.baseline.Description().Topics
 	for _, name := range named {
 		exists := slices.ContainsFunc(today, func(t cluster.Topic) bool { return t.Name == name || cluster.HasMember(&t, name) })
 		isMeant := !r.baseline.Input.filesMayHaveTopics() || settings.Of(name).Has("partitions") // beside listed topics, it may be a misspelling
@@ -132,7 +132,7 @@ func (r *reader) sizesAsLoads(changes conf.Edits) conf.Edits {
 			load = append(load, lasts)
 		}
 		added := r.baseline.With(nil, load) // only that shows whether the topic is new, and its replicas
-		topics := added.mergeAll(false).Description.Topics
+		topics := added.Description().Topics
 		k := slices.IndexFunc(topics, func(t cluster.Topic) bool { return t.Name == name })
 		if k < 0 || !slices.Contains(added.Input.added, name) || slices.Contains(r.baseline.Input.added, name) {
 			continue

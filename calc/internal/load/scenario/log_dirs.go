@@ -65,12 +65,12 @@ func (s *Scenario) KeepingDisks() *Scenario {
 	if s.Input.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
 		return changed
 	}
-	old := before.mergeAll(false).Description
+	old := before.Description()
 	was := cluster.BrokersOf(old)
 	if cluster.NamesDirs(old) {
 		changed.Input.dirs.kept = old.Brokers
 	}
-	now := changed.mergeAll(false).Description
+	now := changed.Description()
 	is := cluster.BrokersOf(now)
 	repeatsTotal := changed.Input.dirs.kept == nil && !cluster.HasTypedSizes(now) && is.FewestDirs() > was.FewestDirs() && is.SmallestDir() == was.SmallestDir()
 	if cluster.AssumesNewDisk(now) || repeatsTotal {
@@ -96,7 +96,7 @@ func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
 		return false
 	}
 	added := Load(Request{Files: s.Input.Files[len(before.Input.Files):], Read: s.Input.Read})
-	return cluster.BrokersOf(added.mergeAll(false).Description).SmallestDir() > 0
+	return cluster.BrokersOf(added.Description()).SmallestDir() > 0
 }
 
 // AssumedDisk returns the size that [Scenario.KeepingDisks] has assumed for an added log directory, or 0.
@@ -107,7 +107,7 @@ func (s *Scenario) EmptiedDirs() []string {
 	if !s.Input.dirs.isChange {
 		return nil
 	}
-	return cluster.EmptiedDirs(s.mergeAll(false).Description)
+	return cluster.EmptiedDirs(s.Description())
 }
 
 // KeepsDisks reports whether [Scenario.KeepingDisks] has taken the sizes from the baseline.

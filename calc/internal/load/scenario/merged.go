@@ -15,6 +15,9 @@ import (
 // This file passes a scenario to [cluster.Merge]. It merges all settings once for each view, and gives each reader a copy.
 // A merge reads the input, its [measurements] and [terms], and the merges of earlier scenarios. [Today] and [Offer] come after it.
 
+// Description returns all topics and brokers as they are merged, even if the input is invalid. The caller may change it.
+func (s *Scenario) Description() *cluster.Description { return s.mergeAll(false).Description }
+
 // mergeAll merges all settings as a question about one topic or about all does, without reviewing them.
 func (s *Scenario) mergeAll(oneTopic bool) *cluster.Merged {
 	if !s.remembers() {

@@ -145,7 +145,7 @@ func (s *Scenario) StatedTopics() (topics []StatedTopic, warnings []string, err 
 func (s *Scenario) OnCluster(files []cluster.File) *Scenario {
 	own := slices.Clip(s.Input.Topics)
 	if s.Input.HasRows && len(s.Input.Files) > 0 {
-		for _, t := range cluster.WithCreated(s.mergeAll(false).Description) {
+		for _, t := range cluster.WithCreated(s.Description()) {
 			if cluster.IsUserTopic(&t) && !slices.Contains(own, t.Name) {
 				own = append(own, t.Name)
 			}

@@ -109,7 +109,7 @@ func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.M
 			return raised, 0, false
 		}
 		now := units.Millis(n) // negative for an unlimited time
-		d := s.mergeAll(false).Description
+		d := s.Description()
 		for i := range d.Topics {
 			t := &d.Topics[i]
 			if topic := p.Topic; topic != "" && topic != t.Name || cluster.IsCreatedByKafka(t.Name) {

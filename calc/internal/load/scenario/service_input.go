@@ -8,27 +8,11 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/provider"
 	"github.com/partsize/partsize/calc/units"
 )
 
 // This file finds the input of a service's rules: its options, and what a running cluster already has there.
-
-// Operator returns Strimzi if its manifests declare the brokers' volumes, or else nil. Unless the files set its quotas, which make it the
-// [Offer.Service], it has rules only for a change of today's volumes. A new pool, or one with other volumes, may have smaller ones.
-func (s *Scenario) Operator(today *Scenario) *provider.Service {
-	now := s.Input.Inventory
-	isSame := func(a, b inventory.Pool) bool { return a.Name == b.Name && len(a.Volumes) == len(b.Volumes) }
-	isNew := func(pool inventory.Pool) bool {
-		return !slices.ContainsFunc(today.Input.Inventory.Pools, func(old inventory.Pool) bool { return isSame(old, pool) })
-	}
-	if _, hasVolumes := now.SmallestVolume(); !hasVolumes || !now.Strimzi.IsStrimzi() || slices.ContainsFunc(now.Pools, isNew) {
-		return nil
-	}
-	offer, _ := provider.ServiceOf(string(inventory.ToolStrimzi)) // it exists
-	return offer
-}
 
 // serviceOptions returns the options of the service that the user has set, without those of the brokers.
 func (in *Input) serviceOptions() conf.Edits {

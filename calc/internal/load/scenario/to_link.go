@@ -106,7 +106,7 @@ func (l *Link) addOrigins(s *Scenario, main string) {
 		}
 		t.Origins = t.Origins.With(link.Inherited, strings.Join(keys[kafkaconf.OriginInherited], ",")).
 			With(link.MaybeInherited, strings.Join(keys[kafkaconf.OriginUnclear], ","))
-		t.Origins = t.Origins.With(link.Today, today.linkText(t.Name == main))
+		t.Origins = t.Origins.With(link.Today, today.LinkText(t.Name == main))
 	}
 }
 

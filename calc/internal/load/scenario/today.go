@@ -82,6 +82,9 @@ func (t measurements) HasMeasuredSizes() bool {
 // DiskUsed returns the value of [UsedKey] as it was typed, or "".
 func (t measurements) DiskUsed() string { return t.used.Typed.Value }
 
+// HasOtherData reports whether the topics of the input leave a part of that unexplained; see [cluster.IsDiskUsage].
+func (t Today) HasOtherData() bool { return t.used.Topic != "" }
+
 // UsedBytes returns what [UsedKey] says that the fullest disk holds today, or the whole instance if the service sells its storage that way.
 // It is 0 without that setting, and for a share of disks that differ in size.
 func (t Today) UsedBytes() units.Bytes {

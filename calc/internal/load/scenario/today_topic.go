@@ -156,31 +156,6 @@ func (t *TopicToday) setCount(key conf.ID, n int64) {
 	}
 }
 
-// RunningInventory returns the inventory without the topic configs that a plan has replaced. c is its running cluster.
-func (s *Scenario) RunningInventory(c *estimate.Cluster) *inventory.Inventory {
-	if len(s.Input.Inventory.Files) < 2 {
-		return s.Input.Inventory
-	}
-	running := *s.Input.Inventory
-	running.Topics = slices.Clone(running.Topics)
-	for i, t := range running.Topics {
-		today := s.Today().Topic(t.Name)
-		if !today.Complete {
-			continue
-		}
-		running.Topics[i].Settings = nil
-		for _, setting := range t.Settings {
-			if setting.Origin != kafkaconf.OriginInherited {
-				setting.Value = cmp.Or(today.Overrides.Get(setting.Key), c.TopicDefaults[setting.Key])
-			}
-			if setting.Value != "" {
-				running.Topics[i].Settings = append(running.Topics[i].Settings, setting)
-			}
-		}
-	}
-	return &running
-}
-
 // listedOverrides returns the overrides of each topic for which a scan or one of Kafka's tools has listed them all.
 // isExact has those whose list has no inherited values. Such a list outranks any other.
 func listedOverrides(inv *inventory.Inventory) (all map[string]map[string]string, isExact map[string]bool) {
@@ -223,9 +198,9 @@ func listsAllOverrides(format kafkaconf.Format, t *kafkaconf.Topic) bool {
 // completeWord marks a complete list in the option [link.Today].
 const completeWord = "complete" //text:no
 
-// linkText returns the value of [link.Today], such as "complete,topic.name:orders,cleanup.policy:compact/delete".
+// LinkText returns the value of [link.Today], such as "complete,topic.name:orders,cleanup.policy:compact/delete".
 // A link has little room, so it gets at most those of the brokers' values that decide a deletion.
-func (t TopicToday) linkText(withBrokers bool) string {
+func (t TopicToday) LinkText(withBrokers bool) string {
 	if !t.Complete && len(t.Overrides) == 0 {
 		return ""
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
-	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/load/metadatarisk"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 )
 
@@ -31,7 +31,7 @@ func AddCleanerOff(d *brief.Draft, all *cluster.Description, ofDisks bool) {
 var OrphansAlert brief.Part = brief.Finding{Verdict: brief.AtRisk, Fact: brief.Orphans{}}
 
 // MetadataCauses returns why the metadata is at risk, with the fix, or else that it is safe.
-func MetadataCauses(r *scenario.MetadataRisk) (causes []brief.Part) {
+func MetadataCauses(r *metadatarisk.Risk) (causes []brief.Part) {
 	if r.Compacted {
 		causes = append(causes, brief.CompactedMetadata{})
 	}

@@ -1,4 +1,5 @@
-package scenario
+// Package filesplan restates the files of a scenario as a plan, and says what they leave to the user.
+package filesplan
 
 import (
 	"cmp"
@@ -12,27 +13,27 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/stable"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// copiesKey marks a row that stands for the numbered topics of a description.
-const copiesKey = "count"
+var settings = core.Settings()
 
-// NewDocument returns a plan that starts from the scenario's files, and changes nothing yet. Its largest topic comes first. The
-// error is as in [Scenario.Cluster].
-func (s *Scenario) NewDocument() (planfile.Document, error) {
+// Of returns a plan that starts from the scenario's files, and changes nothing yet. Its largest topic comes first. The
+// error is as in [scenario.Scenario.Cluster].
+func Of(s *scenario.Scenario) (planfile.Document, error) {
 	c, err := s.Cluster()
 	if err != nil {
 		return planfile.Document{}, err
 	}
-	extracts, err := s.Input.Extracts()
+	extracts, err := Extracts(&s.Input)
 	if err != nil {
 		return planfile.Document{}, err
 	}
-	configures := s.Input.onlyConfigures(extracts)
+	configures := onlyConfigures(&s.Input, extracts)
 	declares := configures && s.Input.Inventory.OnlyDeclares()
 	lacksBrokers := configures && len(c.Description.Brokers) == 0 || declares && c.Description.BrokersAssumed()
 	brokers := c
@@ -72,12 +73,12 @@ func (s *Scenario) NewDocument() (planfile.Document, error) {
 		}
 	}
 	topics := stable.Sorted(c.Description.Topics, func(a, b cluster.Topic) int { return cmp.Compare(storedBytes(&b), storedBytes(&a)) })
-	lacksCounts := configures && s.lacksCounts()
+	lacksCounts := configures && lacksCounts(s)
 	for _, t := range topics {
 		if !cluster.IsUserTopic(&t) || hasRow[t.Name] {
 			continue
 		}
-		row := planfile.Row{Name: t.Name, Origins: link.Pairs{}.With(link.Today, s.Today().Topic(t.Name).linkText(false)), Today: rowToday(c.Description, t, units)}
+		row := planfile.Row{Name: t.Name, Origins: link.Pairs{}.With(link.Today, s.Today().Topic(t.Name).LinkText(false)), Today: rowToday(c.Description, t, units)}
 		if lacksCounts {
 			row.Today = withoutAssumedCounts(row.Today, c.Description, &t)
 		}
@@ -104,13 +105,13 @@ func withoutAssumedCounts(today link.Pairs, d *cluster.Description, t *cluster.T
 	return today
 }
 
-// Extracts returns the scenario's files as a saved plan has them; see [Input.Split].
-func (in *Input) Extracts() ([]inventory.Source, error) {
+// Extracts returns the scenario's files as a saved plan has them; see [scenario.Input.Split].
+func Extracts(in *scenario.Input) ([]inventory.Source, error) {
 	read := in.Read
 	if read == nil {
 		read = inventory.Read
 	}
-	files, err := in.Split().Extracts(ReadOptions(in.Settings), read)
+	files, err := in.Split().Extracts(scenario.ReadOptions(in.Settings), read)
 	for _, f := range in.Files {
 		if cluster.IsDescription(f.Data) {
 			text, _ := cluster.TextOf(f.Data) // without comments; the question reports a problem
@@ -159,7 +160,7 @@ func rowToday(d *cluster.Description, t cluster.Topic, sizeUnits format.Units) l
 	cluster.Unassign(&t) // this counts its replicas
 	today := link.Pairs{}.With("partitions", strconv.Itoa(t.Partitions)).With("replication.factor", strconv.Itoa(t.Replication))
 	if t.Count > 1 {
-		today = today.With(copiesKey, strconv.Itoa(t.Count))
+		today = today.With(planfile.CopiesKey, strconv.Itoa(t.Count))
 	}
 	isGuessed := cluster.RetentionAssumed(&t) && cluster.SizeOf(&t).Source == measured.FromSize // from Kafka's default retention
 	switch {

@@ -1,12 +1,15 @@
-package scenario
+// Package overlay decides what the files that a change adds mean for those of its baseline: what they keep, and what they remove.
+package overlay
 
 import (
 	"fmt"
 	"slices"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
 )
@@ -15,25 +18,25 @@ const useBefore = `to compare two versions of the files, run "partsize compare N
 
 // Overlay is a scenario that adds files to a baseline.
 type Overlay struct {
-	Scenario *Scenario
+	Scenario *scenario.Scenario
 	// Kept says what the baseline's files have and the added ones lack, if they may be a new version and not a patch.
 	Kept    []string
 	Removed []string // warnings about the settings that a new declaration removes
 }
 
-// Overlay returns s, which [Scenario.With] made of a baseline, for a question about a topic of the baseline, which may be
+// Of returns s, which [scenario.Scenario.With] made of a baseline, for a question about a topic of the baseline, which may be
 // nil. A format without patches declares a whole topic, so the settings that such an added file lacks are removed.
-func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay {
+func Of(s, baseline *scenario.Scenario, topic *inventory.Topic) *Overlay {
 	o, inBaseline := &Overlay{Scenario: s}, map[string]bool{}
 	for _, f := range baseline.Input.Inventory.Files {
 		inBaseline[f.Name] = true
 	}
-	old := DeclaredIn(baseline.Input.Inventory.Files)
-	added := DeclaredIn(without(s.Input.Inventory.Files, func(f inventory.File) bool { return inBaseline[f.Name] }))
+	old := scenario.DeclaredIn(baseline.Input.Inventory.Files)
+	added := scenario.DeclaredIn(slices.DeleteFunc(slices.Clone(s.Input.Inventory.Files), func(f inventory.File) bool { return inBaseline[f.Name] }))
 	if len(added.Broker) > 0 {
-		o.keep("the broker configuration", s.Input.missingKeys(baseline.Input.Inventory.Broker, added.Broker))
+		o.keep("the broker configuration", missingKeys(s.Input.Settings, baseline.Input.Inventory.Broker, added.Broker))
 	}
-	o.Kept = append(o.Kept, s.KeptPools(baseline)...)
+	o.Kept = append(o.Kept, KeptPools(s, baseline)...)
 	if topic == nil || len(added.Topics) == 0 || added.Topics[""] != nil || old.Topics[topic.Name] == nil {
 		return o
 	}
@@ -42,7 +45,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 		o.Kept = append(o.Kept, fmt.Sprintf("the added files lack topic %s, so it stays as in the baseline; %s", name, useBefore))
 		return o
 	}
-	missing := s.Input.missingKeys(topic.Settings, now.Keys)
+	missing := missingKeys(s.Input.Settings, topic.Settings, now.Keys)
 	if f := now.File.Format; f != was.File.Format || f != kafkaconf.FormatTerraform && f != kafkaconf.FormatTopics {
 		o.keep("topic "+name, missing)
 		return o
@@ -52,7 +55,7 @@ func (s *Scenario) Overlay(baseline *Scenario, topic *inventory.Topic) *Overlay 
 }
 
 // KeptPools has a sentence for each node pool that stays beside a new one, although the files that s adds to a baseline lack it.
-func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
+func KeptPools(s, baseline *scenario.Scenario) (kept []string) {
 	if len(s.Input.Inventory.Pools) <= len(baseline.Input.Inventory.Pools) {
 		return nil
 	}
@@ -65,10 +68,10 @@ func (s *Scenario) KeptPools(baseline *Scenario) (kept []string) {
 }
 
 // missingKeys returns the keys of the simulated settings that neither the added files nor the user's settings have.
-func (in *Input) missingKeys(settings []inventory.Setting, added map[string]bool) (keys []string) {
+func missingKeys(typed conf.Edits, settings []inventory.Setting, added map[string]bool) (keys []string) {
 	for _, v := range settings {
 		row, _, _ := core.SettingOf(v.Key)
-		if AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !in.Settings.Has(v.Key, row.Key) {
+		if scenario.AffectsSize(v.Key) && v.Inherited == nil && !added[v.Key] && !typed.Has(v.Key, row.Key) {
 			keys = append(keys, v.Key)
 		}
 	}
@@ -83,23 +86,23 @@ func (o *Overlay) keep(subject string, keys []string) {
 
 // remove removes the settings of a topic that have one of the keys and are from the old file. Those from other files stay.
 func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
-	o.Scenario = o.Scenario.editing()
+	o.Scenario = editing(o.Scenario)
 	t := &o.Scenario.Input.Inventory.Topics[slices.IndexFunc(o.Scenario.Input.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
 	var removed []string
-	t.Settings = without(t.Settings, func(v inventory.Setting) bool {
+	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(v inventory.Setting) bool {
 		if v.File == oldFile && slices.Contains(keys, v.Key) {
 			removed = append(removed, v.Key)
 		}
 		return slices.Contains(removed, v.Key)
 	})
-	o.Scenario.Input.Inventory.Warnings = without(o.Scenario.Input.Inventory.Warnings, func(n inventory.Notice) bool { // they say that the old value is used
+	o.Scenario.Input.Inventory.Warnings = slices.DeleteFunc(slices.Clone(o.Scenario.Input.Inventory.Warnings), func(n inventory.Notice) bool { // they say that the old value is used
 		return n.Kind == kafkaconf.Override && n.Subject == topic && slices.Contains(removed, n.Key)
 	})
 	if removed != nil {
 		o.Removed = append(o.Removed, fmt.Sprintf("%s: topic %s is declared again without %s, so the defaults apply",
 			newFile, core.Printable(topic), textfmt.And(removed)))
 	}
-	o.keep("topic "+core.Printable(topic), without(keys, func(key string) bool { return slices.Contains(removed, key) }))
+	o.keep("topic "+core.Printable(topic), slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(removed, key) }))
 }
 
 // Preface returns the paragraphs that must precede a text about the difference, because it may not be the one that was meant.
@@ -108,4 +111,11 @@ func (o *Overlay) Preface() (text []byte) {
 		text = append(text, format.Wrap(format.Sentence(kept), "", "")+"\n"...)
 	}
 	return text
+}
+
+// editing returns a copy of the scenario whose inventory, with its list of topics, may be changed.
+func editing(s *scenario.Scenario) *scenario.Scenario {
+	edited, inv := s.With(nil, nil), *s.Input.Inventory
+	inv.Topics, edited.Input.Inventory = slices.Clone(inv.Topics), &inv
+	return edited
 }

@@ -1,20 +1,19 @@
-package scenario
+// Package metadatarisk checks whether remote segments can outlive their metadata, for a scenario whose question is another one.
+package metadatarisk
 
 import (
 	"cmp"
 	"slices"
-	"strings"
 
-	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/stable"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/effect"
-	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/units"
 )
 
-// MetadataRisk is what the check of __remote_log_metadata says about a scenario whose question is another one.
-type MetadataRisk struct {
+// Risk is what the check of __remote_log_metadata says about a scenario.
+type Risk struct {
 	// Orphans reports that the metadata can be deleted before the segments that it describes (KAFKA-15682).
 	Orphans bool
 	// SizeLimited reports that the metadata topic has a size limit. That is unsafe at a higher throughput, even without Orphans.
@@ -31,23 +30,18 @@ type MetadataRisk struct {
 }
 
 // TooShort reports whether the retention time of the metadata is a cause of the risk.
-func (r *MetadataRisk) TooShort() bool { return r.Orphans && r.Advised != r.Retention }
+func (r *Risk) TooShort() bool { return r.Orphans && r.Advised != r.Retention }
 
-// MetadataRisk checks the retention of the metadata topic as [Scenario.Metadata] does. It returns nil if the input shows no tiered
+// Of checks the retention of the metadata topic as [scenario.Scenario.Metadata] does. It returns nil if the input shows no tiered
 // topic, or nothing that limits the metadata. wanted may be nil; if it returns false, the result must be discarded.
-func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
+func Of(s *scenario.Scenario, wanted func() bool) *Risk {
 	if wanted == nil {
 		wanted = func() bool { return true }
 	}
-	if !s.mayBeTiered() {
+	c := s.LimitedMetadata()
+	if c == nil {
 		return nil
 	}
-	s = s.withNamedSettings()
-	c := s.TieredTopics()
-	if len(c.Topics) == 0 || c.Hypothetical || c.AssumedTiering != nil || !c.limitsMetadata() {
-		return nil
-	}
-	s.applyServiceDefaults(c.Topics)
 	topics := slices.Clone(c.Topics)
 	stable.Sort(topics, func(a, b core.TopicInput) int { return cmp.Compare(keptFor(b), keptFor(a)) })
 	check, err := core.NewMetadataCheckWith(c.Topics, c.Own, wanted)
@@ -68,9 +62,9 @@ func (s *Scenario) MetadataRisk(wanted func() bool) *MetadataRisk {
 }
 
 // riskOf summarizes a finding. The topic with the longest retention is the first.
-func riskOf(f *core.MetadataFinding, topics []core.TopicInput) *MetadataRisk {
+func riskOf(f *core.MetadataFinding, topics []core.TopicInput) *Risk {
 	tooShort := f.Retention >= 0 && (!f.Least.OK || f.Retention < f.Least.Time)
-	r := &MetadataRisk{
+	r := &Risk{
 		Orphans: tooShort || f.Verdict == core.VerdictAtRisk, SizeLimited: f.Config.Log.RetentionBytes >= 0,
 		Kept: keptFor(topics[0]), Retention: f.Retention, Advised: f.Retention, Compacted: f.Config.Log.Compact,
 	}
@@ -114,52 +108,4 @@ func retentionOnly(t core.TopicInput) core.TopicInput {
 		_ = in.Set("log.retention.bytes", value)
 	}
 	return core.TopicInput{Name: t.Name, Input: in}
-}
-
-// mayBeTiered is false if the input certainly has no tiered topic. It spares most inputs a merge.
-func (s *Scenario) mayBeTiered() bool {
-	const key = "remote.storage.enable"
-	turnsOn := func(setting inventory.Setting) bool {
-		return setting.Key == key && strings.EqualFold(setting.Value, "true")
-	}
-	described := s.Input.checks.tieredTopics != "" || s.Input.Defaults != nil || s.Input.hasDescription()
-	return described || s.Given(key) != nil || slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
-		return slices.ContainsFunc(t.Settings, turnsOn)
-	})
-}
-
-// withNamedSettings returns the scenario in which the settings for the selected topic have its name, because the check would
-// apply them to all topics.
-func (s *Scenario) withNamedSettings() *Scenario {
-	if !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == s.Input.Selected && t.Name != "" }) {
-		return s
-	}
-	return s.ForTopic(s.Input.Selected)
-}
-
-// limitsMetadata reports whether any setting may limit the metadata topic. By default, none does.
-func (c *MetadataCheck) limitsMetadata() bool {
-	in := c.Topics[0].Input
-	retention, own := c.ownOf(conf.RetentionMs)
-	if !own {
-		retention = in.Get(effect.MetadataRetention)
-	}
-	size, own := c.ownOf(conf.RetentionBytes)
-	if !own {
-		size, _ = in.Given("log.retention.bytes")
-	}
-	policy, _ := c.ownOf(conf.CleanupPolicy)
-	return retention != "-1" || size != "" && size != "-1" || conf.PolicyIn(policy).Compacts()
-}
-
-// Unbounded returns the part of the finding that follows from the settings. ok is false if any metadata can be deleted. That is enough for a picture,
-// which draws the segments at risk, but no size of the metadata topic.
-func (c *MetadataCheck) Unbounded() (f core.MetadataFinding, ok bool) {
-	f, err := c.Check.Run(func(int64) bool { return false }) // a canceled run has only that part
-	isCompacted := slices.ContainsFunc(f.Traps, func(t core.Trap) bool { return t.Kind == core.TrapCompacted })
-	if err != nil || f.Retention >= 0 || f.Config.Log.RetentionBytes >= 0 || isCompacted {
-		return f, false
-	}
-	f.Verdict, f.Covered = core.VerdictUnbounded, true
-	return f, true
 }

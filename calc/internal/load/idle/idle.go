@@ -1,4 +1,5 @@
-package scenario
+// Package idle finds the settings that the user has typed in vain.
+package idle
 
 import (
 	"slices"
@@ -6,14 +7,13 @@ import (
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/provider"
 )
 
-// This file finds the settings that the user has typed in vain.
-
-// Idle returns the keys of the user's settings that have no effect on any topic that they apply to. A setting that a rule of a
+// Keys returns the keys of the user's settings that have no effect on any topic that they apply to. A setting that a rule of a
 // service limits has one. offer may be nil.
-func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
+func Keys(s *scenario.Scenario, o scenario.Omissions, offer *provider.Service) (keys []string) {
 	if len(o.Description.Changes) > 0 || s.Given("steps") != nil {
 		return nil // a step may give any setting an effect
 	}
@@ -21,7 +21,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 	resolve := func(i int) *core.Scenario {
 		if _, known := resolved[i]; !known {
 			resolved[i] = nil
-			if topic, err := core.NewScenario(s.simulatedInput(o, i)); err == nil {
+			if topic, err := core.NewScenario(simulatedInput(s, o, i)); err == nil {
 				resolved[i] = &topic
 			}
 		}
@@ -48,7 +48,7 @@ func (s *Scenario) Idle(o Omissions, offer *provider.Service) (keys []string) {
 }
 
 // simulatedInput returns the settings of a topic. A cluster ignores the role of a replica, but a question about one topic does not.
-func (s *Scenario) simulatedInput(o Omissions, topic int) core.Input {
+func simulatedInput(s *scenario.Scenario, o scenario.Omissions, topic int) core.Input {
 	t := &o.Description.Topics[topic]
 	in := cluster.InputOf(o.Description, t)
 	if topic != o.Selected {

@@ -1,4 +1,4 @@
-package scenario
+package existing
 
 import (
 	"testing"
@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
+	"github.com/partsize/partsize/calc/internal/load/scenario/scenariotest"
 )
 
 func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
@@ -26,21 +28,21 @@ func TestGuardsAChangeOfHardwareSaysWhatItNeeds(t *testing.T) {
 		{listed, "", "log.dirs=/a", Reassignment{Needed: true, ChangesDirs: true, DropsDirs: true, FewerDirs: true}},
 		{"", "brokers=3 volumes=2", "volumes=1", Reassignment{Needed: true, ChangesDirs: true, FewerDirs: true}},
 	} {
-		today := Load(inputWith(c.file, c.today))
-		assert.Equal(t, c.want, today.With(nil, pairsOf(c.change)).ReassignmentFrom(today), "%s --with %s", c.today, c.change)
+		today := scenariotest.Load(c.today, c.file)
+		assert.Equal(t, c.want, ReassignmentOf(today.With(nil, scenariotest.Edits(c.change)), today), "%s --with %s", c.today, c.change)
 	}
-	assert.Zero(t, Load(inputWith("", "brokers=3 placement=balanced")).ReassignmentFrom(nil), "a new cluster has nothing to move")
+	assert.Zero(t, ReassignmentOf(scenariotest.Load("brokers=3 placement=balanced"), nil), "a new cluster has nothing to move")
 }
 
 // A minimum that is taken too low lets a move stop the writes.
 func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 	const excerpt = "All configs for topic orders are:\n" +
 		"  min.insync.replicas=2 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=2}\n"
-	s := Load(inputWith(excerpt, ""))
-	assert.Zero(t, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], nil), "an incomplete config leaves it unknown")
+	s := scenariotest.Load("", excerpt)
+	assert.Zero(t, MinInSyncOf(s, "orders", &s.Input.Inventory.Topics[0], nil), "an incomplete config leaves it unknown")
 
-	s = Load(inputWith(excerpt+"  retention.ms=604800000 sensitive=false synonyms={}\n  retention.bytes=-1 sensitive=false synonyms={}\n"+
-		"  cleanup.policy=delete sensitive=false synonyms={}\n", ""))
+	s = scenariotest.Load("", excerpt+"  retention.ms=604800000 sensitive=false synonyms={}\n  retention.bytes=-1 sensitive=false synonyms={}\n"+
+		"  cleanup.policy=delete sensitive=false synonyms={}\n")
 	for stated, want := range map[string]MinInSync{
 		"":                             {2, true},
 		"min.insync.replicas=1":        {2, true},
@@ -48,7 +50,7 @@ func TestGuardsTheHighestMinInSyncCounts(t *testing.T) {
 		"orders:min.insync.replicas=1": {2, true},
 		"orders:min.insync.replicas=3": {3, false},
 	} {
-		assert.Equal(t, want, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], pairsOf(stated)), stated)
+		assert.Equal(t, want, MinInSyncOf(s, "orders", &s.Input.Inventory.Topics[0], scenariotest.Edits(stated)), stated)
 	}
 }
 
@@ -56,8 +58,8 @@ func TestGuardsAManifestHidesNoMinInSyncOfASnapshot(t *testing.T) {
 	const running = `{"format":"partsize-snapshot/1","taken_at_ms":1791900600000,"topic_defaults":{"min.insync.replicas":"2"},
 		"brokers":[{"id":1,"state":"running","log_dirs":[{"path":"/a"}]}],
 		"topics":[{"name":"orders","partition_count":1,"config":{},"partitions":[{"id":0,"leader":1,"replicas":[1],"isr":[1]}]}]}`
-	in := inputWith(running, "")
+	in := scenario.Request{Files: []cluster.File{{Name: "input", Data: []byte(running)}}}
 	in.Files = append(in.Files, cluster.File{Name: "topics.csv", Data: []byte("name,min.insync.replicas\norders,1\n")})
-	s := Load(in)
-	assert.Equal(t, MinInSync{2, true}, s.MinInSyncOf("orders", &s.Input.Inventory.Topics[0], nil))
+	s := scenario.Load(in)
+	assert.Equal(t, MinInSync{2, true}, MinInSyncOf(s, "orders", &s.Input.Inventory.Topics[0], nil))
 }

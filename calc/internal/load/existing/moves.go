@@ -1,4 +1,4 @@
-package scenario
+package existing
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/internal/cluster"
+	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/inventory"
 	"github.com/partsize/partsize/calc/kafkaconf"
@@ -14,7 +15,7 @@ import (
 	"github.com/partsize/partsize/calc/units"
 )
 
-// This file tells an export whether a change needs a reassignment, and what that starts from. Nothing is simulated.
+// This file tells an export whether a change needs a reassignment, and what that starts from.
 
 // Reassignment is what a scenario does to the replicas that exist.
 type Reassignment struct {
@@ -32,16 +33,16 @@ type Reassignment struct {
 	EditsLogDirs bool
 }
 
-// ReassignmentFrom compares the scenario with today's cluster. If that is nil, the files stand for it.
-func (s *Scenario) ReassignmentFrom(today *Scenario) (r Reassignment) {
-	now := s.mergeAll(false).Description
+// ReassignmentOf compares a scenario with today's cluster. If that is nil, the files stand for it.
+func ReassignmentOf(s, today *scenario.Scenario) (r Reassignment) {
+	now := s.Description()
 	isReal := cluster.NamesBrokers(now)
 	r.Planned = isReal && cluster.Reassigns(now) && s.Offer().HasBrokerDisks()
 	if today == nil {
 		r.Needed = isReal && cluster.Reassigns(now)
 		return r
 	}
-	old := today.mergeAll(false).Description
+	old := today.Description()
 	was, is := cluster.BrokersOf(old), cluster.BrokersOf(now)
 	if !old.BrokersAssumed() && len(was.Brokers) > 0 { // a manifest of topics has none
 		r.AddsBrokers, r.ChangesDirs = len(is.Brokers) > len(was.Brokers), cluster.HasOtherDirs(was, is)
@@ -96,7 +97,7 @@ type MinInSync struct {
 
 // MinInSyncOf returns what the files show of a topic's min.insync.replicas. read may be nil. stated are the settings that describe today's
 // cluster. They may correct an outdated file, so the higher value counts.
-func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.Edits) MinInSync {
+func MinInSyncOf(s *scenario.Scenario, name string, read *inventory.Topic, stated conf.Edits) MinInSync {
 	const key = "min.insync.replicas"
 	count := func(text string) int {
 		n, _ := strconv.Atoi(text) // 0 if it is not set
@@ -104,12 +105,12 @@ func (s *Scenario) MinInSyncOf(name string, read *inventory.Topic, stated conf.E
 	}
 	today, ownStated := s.Today().Topic(name), ""
 	if name != "" {
-		ownStated = valueFor(stated, name, key)
+		ownStated = stated.Of(name).Get(key)
 	}
 	if own := count(today.Overrides.Get(key)); own > 0 {
 		return MinInSync{Value: max(own, count(ownStated))}
 	}
-	inherited := max(count(valueOf(stated, key)), 1)
+	inherited := max(count(stated.Get(key)), 1)
 	for _, setting := range s.Input.Inventory.Broker {
 		if setting.Key == key {
 			inherited = max(inherited, count(setting.Value))
