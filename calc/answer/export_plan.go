@@ -128,7 +128,7 @@ func (r *resolvedPlan) writeTopics(ctx context.Context, format export.Format) (E
 	if asked := p.askForPartitions(topics); asked.Incomplete {
 		return asked, nil
 	}
-	if unused := s.in.UnreadConfigs(); unused != nil {
+	if unused := s.in.Input.UnreadConfigs(); unused != nil {
 		const loss = "No topic is exported, because the files may set %s in a way that was not read. Without it, a topic can lose records."
 		p.warn(fmt.Sprintf(loss, textfmt.And(textfmt.First(unused, 3))))
 		p.warn(warnings...)

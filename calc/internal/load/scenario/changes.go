@@ -54,7 +54,7 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 		}
 	}
 	r.in.factors = all
-	named = append(named, r.baseline.reserving(settings)...)
+	named = append(named, r.reserving(settings)...)
 	if named == nil {
 		return
 	}
@@ -68,17 +68,17 @@ func (r *reader) noteChangedTopics(settings conf.Edits, factors map[string]clust
 	}
 }
 
-// reserving returns the topics that get a size limit and a partition count, if the scenario's service needs no more to reserve their storage.
-func (s *Scenario) reserving(settings conf.Edits) (topics []string) {
+// reserving returns the topics that get a size limit and a partition count, if the baseline's service needs no more to reserve their storage.
+func (r *reader) reserving(settings conf.Edits) (topics []string) {
 	for _, p := range settings {
 		if p.Topic != "" && p.Sets(conf.RetentionBytes) && settings.Of(p.Topic).Has("partitions") {
 			topics = append(topics, p.Topic)
 		}
 	}
-	if topics == nil || s.Input.service() == nil {
+	if topics == nil || r.baseline.Input.service() == nil {
 		return nil
 	}
-	if request := s.Offer().requestFor(core.Input{}); request.Limits().Scope != provider.ReservedStorage {
+	if request := r.baseline.Offer().requestFor(core.Input{}); request.Limits().Scope != provider.ReservedStorage {
 		return nil
 	}
 	return topics

@@ -36,14 +36,14 @@ func (svc *Service) applyToCreated(d *cluster.Description, t *cluster.Topic) {
 
 // completeCreated gives a topic that a plan's scheduled change creates the settings for all topics, and the service's defaults.
 // The change itself has the counts and the throughput.
-func (s *Scenario) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
-	for _, p := range slices.Concat(without(s.Input.Settings, isForAllTopics), s.Input.forAll) {
+func (in *Input) completeCreated(d *cluster.Description, t *cluster.Topic, hasDefaults bool) {
+	for _, p := range slices.Concat(without(in.Settings, isForAllTopics), in.forAll) {
 		_, _, known := unnamedRow(p)
 		if known && !cluster.OwnKey(p.Key) && !keyset.Measurement.Has(p.Key) && !p.Sets(conf.Seed) {
 			_ = t.Set(p.Key, p.Value) // the other topics report an invalid one
 		}
 	}
-	if offer := s.Input.service(); offer != nil && hasDefaults {
-		(&Service{Offer: offer, Options: s.Input.serviceOptions()}).applyToCreated(d, t)
+	if offer := in.service(); offer != nil && hasDefaults {
+		(&Service{Offer: offer, Options: in.serviceOptions()}).applyToCreated(d, t)
 	}
 }

@@ -21,15 +21,17 @@
 //
 //   - Start in reader.go. notation.go and words.go read the typed settings, and named_topics.go creates their topics.
 //   - Links are in link*.go and to_link.go, and plans in document*.go and form.go. conventions.go, rules.go and stated.go have what they leave
-//     behind.
+//     behind, and command.go what an answer may quote.
 //   - draft.go derives the scenario, and merged.go merges it. disk_used*.go find the part of disk.used that no topic explains.
 //   - The four values are in goals.go, today*.go, input.go and offer*.go.
 //   - The views are cluster.go, topic*.go, service*.go and metadata*.go.
 //   - Disks are in disk_*.go, log_dirs.go and total_storage.go. ceiling.go finds a service's threshold, and autoscaling.go their maximum size.
 //   - A change is read in changes.go, and joined to its baseline in compared.go. changed_topics.go finds its topics.
 //     load_end.go and restore.go read how long it lasts. remembered.go keeps the work on today's side between the edits of a plan.
-//   - An export learns what exists from today_topic.go, origin.go and export_*.go.
-//   - Missing, unused and invalid input is reported by gaps*.go, idle.go, overridden.go, refusals.go and problems.go.
+//   - An export learns what exists from today_topic.go, origin.go and export_today.go.
+//   - Missing, unused and invalid input is reported by gaps*.go, overridden.go, refusals.go and problems.go.
+//
+// What only reads a finished scenario has its own package beside this one: existing, filesplan, idle, metadatarisk and overlay.
 //
 // # Earlier scenarios
 //

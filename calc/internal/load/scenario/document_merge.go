@@ -65,7 +65,7 @@ func (s *Scenario) completeDocument(d *cluster.Description, hasDefaults bool) (p
 	}
 	described := len(d.Changes)
 	f.addOptions(d)
-	editCreated(d.Changes[described:], func(t *cluster.Topic) { s.completeCreated(d, t, hasDefaults) })
+	editCreated(d.Changes[described:], func(t *cluster.Topic) { s.Input.completeCreated(d, t, hasDefaults) })
 	for _, p := range f.problems {
 		problems = append(problems, &cluster.Problem{Text: p.Text, Setting: p.Field})
 	}

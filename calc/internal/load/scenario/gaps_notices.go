@@ -22,19 +22,19 @@ import (
 // what a notice means, and it never reads a notice's text.
 func (s *Scenario) GapsOf(notices []inventory.Notice, p Plan) (gaps []gap.Gap) {
 	for _, n := range notices {
-		if !p.concerns(n) || s.settles(n) || !p.Observes && s.isPlannedChange(n) {
+		if !p.concerns(n) || s.Input.settles(n) || !p.Observes && s.isPlannedChange(n) {
 			continue
 		}
 		if n.Effect == kafkaconf.NoPools && s.Input.Settings.Has("brokers") {
 			n.Effect = kafkaconf.NoCapacity
 		}
 		g := gapOf(n)
-		if open := s.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
+		if open := s.Input.openKeys(n); n.Kind == kafkaconf.UnusedNumbers && n.Key != "" {
 			g.Missing = cmp.Or(missingValues[conf.IDOf(open[0])], g.Missing)
 			g.Next = gap.Set("", open[0]+"="+placeholder(open[0]))
 		}
 		if n.Kind == kafkaconf.UnusedSetting && n.Key != "" {
-			g = gapOfColumn(n, s.openKeys(n)[0])
+			g = gapOfColumn(n, s.Input.openKeys(n)[0])
 		}
 		if p.Observes {
 			g.AtMost = 0 // a scan with such a gap has no peak to add it to
@@ -80,9 +80,9 @@ func (p Plan) concerns(n inventory.Notice) bool {
 var observed = []kafkaconf.Kind{kafkaconf.Unused, kafkaconf.PartialBroker, kafkaconf.SomeReplicas, kafkaconf.SomeBrokers, kafkaconf.SomeTopics}
 
 // settles reports whether the user's settings supply what a notice says is missing.
-func (s *Scenario) settles(n inventory.Notice) bool {
-	disk := s.Input.Settings.Has("disk")
-	brokers := s.Input.Settings.Has("brokers")
+func (in *Input) settles(n inventory.Notice) bool {
+	disk := in.Settings.Has("disk")
+	brokers := in.Settings.Has("brokers")
 	switch n.Effect {
 	case kafkaconf.NoCapacity:
 		return disk
@@ -91,7 +91,7 @@ func (s *Scenario) settles(n inventory.Notice) bool {
 	case kafkaconf.NoPools:
 		return disk && brokers
 	}
-	return n.Key != "" && len(s.openKeys(n)) == 0
+	return n.Key != "" && len(in.openKeys(n)) == 0
 }
 
 // isPlannedChange reports whether a table changes the retention of a running topic, whose config is known.
@@ -104,19 +104,20 @@ func (s *Scenario) isPlannedChange(n inventory.Notice) bool {
 }
 
 // openKeys returns the keys of a notice that the user has not set.
-func (s *Scenario) openKeys(n inventory.Notice) []string {
+func (in *Input) openKeys(n inventory.Notice) []string {
 	return without(strings.Split(n.Key, ","), func(key string) bool {
-		open, typed := conf.ReadEdit(key, ""), s.Input.Settings
+		open, typed := conf.ReadEdit(key, ""), in.Settings
 		row, _, _ := core.SettingOf(open.Key)
-		return typed.Of(open.Topic).Has(open.Key) || typed.Has(row.Key) || typed.Of(n.Subject).Has(key) || isOfColumn(n) && s.isSetForEachRow(n.File, key)
+		return typed.Of(open.Topic).Has(open.Key) || typed.Has(row.Key) || typed.Of(n.Subject).Has(key) || isOfColumn(n) && in.isSetForEachRow(n.File, key)
 	})
 }
 
 // isSetForEachRow reports whether the user has set a key for some topics, and all other topics of a table have it.
-func (s *Scenario) isSetForEachRow(file, key string) bool {
-	return s.Given(key) != nil && !slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
+func (in *Input) isSetForEachRow(file, key string) bool {
+	_, isGiven := in.written(key)
+	return isGiven && !slices.ContainsFunc(in.Inventory.Topics, func(t inventory.Topic) bool {
 		value, _ := valueInFile(&t, key)
-		return t.File == file && value == "" && !s.Input.Settings.Of(t.Name).Has(key)
+		return t.File == file && value == "" && !in.Settings.Of(t.Name).Has(key)
 	})
 }
 
@@ -200,12 +201,12 @@ func gapOfColumn(n inventory.Notice, setting string) gap.Gap {
 
 // UnreadConfigs returns the topic configs and counts, as key or TOPIC:key, that an unread column may have and that nothing else
 // specifies. An export would create the topics without them.
-func (s *Scenario) UnreadConfigs() (keys []string) {
-	for _, n := range s.Input.Inventory.Warnings {
+func (in *Input) UnreadConfigs() (keys []string) {
+	for _, n := range in.Inventory.Warnings {
 		if !isOfColumn(n) {
 			continue
 		}
-		for _, key := range s.openKeys(n) {
+		for _, key := range in.openKeys(n) {
 			row, _, known := core.SettingOf(names.WithoutTopic(key))
 			if known && !row.Broker && (!row.Own || row.Inherits != nil && n.Kind == kafkaconf.UnusedSetting) {
 				keys = append(keys, key)

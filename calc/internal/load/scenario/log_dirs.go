@@ -58,11 +58,11 @@ func (s *Scenario) KeepingDisks() *Scenario {
 	before := s.Input.dirs.from.KeepingDisks()
 	changed := s.Edited(func(in *Input) {
 		in.dirs.from, in.dirs.isChange = nil, true
-		in.Settings = s.withOneDirCount(before)
+		in.Settings = s.Input.withOneDirCount(before)
 	})
 	offer := s.Input.service()
 	joinsDirs := offer != nil && !offer.Fills && !changed.Input.Settings.Has("volumes") // a managed broker has one disk
-	if s.Input.dirs.givesSize || joinsDirs || s.addsFileWithSizes(before) {
+	if s.Input.dirs.givesSize || joinsDirs || s.Input.addsFileWithSizes(before) {
 		return changed
 	}
 	old := before.Description()
@@ -80,8 +80,8 @@ func (s *Scenario) KeepingDisks() *Scenario {
 }
 
 // withOneDirCount returns the settings without today's log.dirs or volumes, if the change has another count under the other key.
-func (s *Scenario) withOneDirCount(before *Scenario) conf.Edits {
-	all := s.Input.Settings
+func (in *Input) withOneDirCount(before *Scenario) conf.Edits {
+	all := in.Settings
 	count := func(key string) int { return planfile.Document{Cluster: link.PairsOf(all.Only(key))}.DisksPerBroker() }
 	unchanged := without(all.Only("log.dirs", "volumes"), func(p conf.Edit) bool { return !slices.Contains(before.Input.Settings, p) })
 	if all.Get("log.dirs") == "" || all.Get("volumes") == "" || len(unchanged) != 1 || count("log.dirs") == count("volumes") {
@@ -91,11 +91,11 @@ func (s *Scenario) withOneDirCount(before *Scenario) conf.Edits {
 }
 
 // addsFileWithSizes reports whether a file of the change has disk sizes, as a manifest does.
-func (s *Scenario) addsFileWithSizes(before *Scenario) bool {
-	if len(s.Input.Files) <= len(before.Input.Files) {
+func (in *Input) addsFileWithSizes(before *Scenario) bool {
+	if len(in.Files) <= len(before.Input.Files) {
 		return false
 	}
-	added := Load(Request{Files: s.Input.Files[len(before.Input.Files):], Read: s.Input.Read})
+	added := Load(Request{Files: in.Files[len(before.Input.Files):], Read: in.Read})
 	return cluster.BrokersOf(added.Description()).SmallestDir() > 0
 }
 

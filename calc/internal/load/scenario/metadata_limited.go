@@ -13,7 +13,7 @@ import (
 // LimitedMetadata returns the tiered topics with the defaults of their service, for a question about something else. It returns nil if the
 // input shows no such topic, or nothing that limits their metadata.
 func (s *Scenario) LimitedMetadata() *MetadataCheck {
-	if !s.mayBeTiered() {
+	if !s.Input.mayBeTiered() {
 		return nil
 	}
 	s = s.withNamedSettings()
@@ -21,18 +21,19 @@ func (s *Scenario) LimitedMetadata() *MetadataCheck {
 	if len(c.Topics) == 0 || c.Hypothetical || c.AssumedTiering != nil || !c.limitsMetadata() {
 		return nil
 	}
-	s.applyServiceDefaults(c.Topics)
+	s.Input.applyServiceDefaults(c.Topics)
 	return c
 }
 
 // mayBeTiered is false if the input certainly has no tiered topic. It spares most inputs a merge.
-func (s *Scenario) mayBeTiered() bool {
+func (in *Input) mayBeTiered() bool {
 	const key = "remote.storage.enable"
 	turnsOn := func(setting inventory.Setting) bool {
 		return setting.Key == key && strings.EqualFold(setting.Value, "true")
 	}
-	described := s.Input.checks.tieredTopics != "" || s.Input.Defaults != nil || s.Input.hasDescription()
-	return described || s.Given(key) != nil || slices.ContainsFunc(s.Input.Inventory.Topics, func(t inventory.Topic) bool {
+	described := in.checks.tieredTopics != "" || in.Defaults != nil || in.hasDescription()
+	_, isGiven := in.written(key)
+	return described || isGiven || slices.ContainsFunc(in.Inventory.Topics, func(t inventory.Topic) bool {
 		return slices.ContainsFunc(t.Settings, turnsOn)
 	})
 }

@@ -79,7 +79,7 @@ func (r *reader) withoutEndOfLongerRetention(changes conf.Edits) conf.Edits {
 	if i < 0 || r.baseline.base != nil || r.baseline.Input.plan != nil { // an earlier change may have a load or a cut
 		return changes
 	}
-	raised, old, isLonger := r.baseline.onlyLonger(changes)
+	raised, old, isLonger := r.onlyLonger(changes)
 	if !isLonger {
 		return changes
 	}
@@ -93,23 +93,23 @@ func (r *reader) withoutEndOfLongerRetention(changes conf.Edits) conf.Edits {
 }
 
 // onlyLonger returns a change that raises a retention time, and today's value. isLonger is false if any change may lower a retention limit.
-func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.Millis, isLonger bool) {
+func (r *reader) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.Millis, isLonger bool) {
 	for _, p := range changes {
-		r, problem := notation.Read(p.Key, p.Value)
-		switch conf.IDOf(r.Key) {
+		read, problem := notation.Read(p.Key, p.Value)
+		switch conf.IDOf(read.Key) {
 		case conf.RetentionBytes, conf.LocalRetentionBytes, conf.LocalRetentionMs:
 			return raised, 0, false
 		case conf.RetentionMs:
 		default:
 			continue
 		}
-		value, _ := link.Input(link.Pairs{r.Pair}).KafkaValue(r.Key)
+		value, _ := link.Input(link.Pairs{read.Pair}).KafkaValue(read.Key)
 		n, err := strconv.ParseInt(value, 10, 64)
 		if problem != nil || err != nil {
 			return raised, 0, false
 		}
 		now := units.Millis(n) // negative for an unlimited time
-		d := s.Description()
+		d := r.baseline.Description()
 		for i := range d.Topics {
 			t := &d.Topics[i]
 			if topic := p.Topic; topic != "" && topic != t.Name || cluster.IsCreatedByKafka(t.Name) {
@@ -119,7 +119,7 @@ func (s *Scenario) onlyLonger(changes conf.Edits) (raised conf.Edit, old units.M
 			case now >= 0 && (kept < 0 || now < kept):
 				return raised, 0, false
 			case kept >= 0 && now != kept && kept > old: // the step must not cut any topic below today's time
-				raised, old, isLonger = conf.Edit{Topic: p.Topic, Key: r.Key, Value: r.Value}, kept, true
+				raised, old, isLonger = conf.Edit{Topic: p.Topic, Key: read.Key, Value: read.Value}, kept, true
 			}
 		}
 	}

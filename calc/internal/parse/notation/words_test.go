@@ -164,7 +164,7 @@ func TestPurchasedThroughput(t *testing.T) {
 func TestUnreadConfigsAreSettledPerTopic(t *testing.T) {
 	var in scenario.Request
 	in.Files = []cluster.File{{Name: "topics.csv", Data: []byte("Topic,Retention,Compacted?\na,1d,yes\nb,1d,no\nc,1d,yes")}}
-	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
+	assert.Equal(t, []string{"a:cleanup.policy", "c:cleanup.policy"}, scenario.Load(in).Input.UnreadConfigs())
 	in.Settings = conf.Edits{{Topic: "a", Key: "cleanup.policy", Value: "compact"}}
-	assert.Equal(t, []string{"c:cleanup.policy"}, scenario.Load(in).UnreadConfigs())
+	assert.Equal(t, []string{"c:cleanup.policy"}, scenario.Load(in).Input.UnreadConfigs())
 }
