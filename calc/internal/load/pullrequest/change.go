@@ -59,12 +59,17 @@ func Apply(s *scenario.Scenario, oldFiles, newFiles []cluster.File) (*Change, er
 	oldFiles, newFiles, state := separateState(withPriorStates(oldFiles, newFiles), newFiles)
 	running := s
 	if state != nil {
-		running = withFiles(s.Input, state, nil)
+		running = withFiles(s.Input, state, nil).Scenario()
 	}
-	shared := s.WithUsageOf(func(in scenario.Input) *scenario.Scenario { return asRunning(in, state, oldFiles, running) })
-	old := withFiles(shared, state, oldFiles)
+	oldInput, newInput := withFiles(s.Input, state, oldFiles), withFiles(s.Input, state, newFiles)
+	if typed, hasUsage := s.AsMeasured(); hasUsage {
+		today := asRunning(typed, state, oldFiles, running).AsToday()
+		oldInput.TakeUsageOf(today)
+		newInput.TakeUsageOf(today)
+	}
+	old := oldInput.Scenario()
 	changed := old.With(nil, nil) // a change of old, because sizes were measured with the old settings
-	changed.Input = withFiles(shared, state, newFiles).Input
+	changed.Input = newInput.Scenario().Input
 	before, after := newSide(old, oldFiles), newSide(changed, newFiles)
 	after.isAfter = true
 	after.keepPoolOrder(before)
@@ -180,8 +185,8 @@ type side struct {
 	declared scenario.Declarations // by files
 }
 
-// withFiles returns a new scenario that has an input and more files, and that knows their resources.
-func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenario {
+// withFiles returns an input with more files, whose scenario knows their resources.
+func withFiles(in scenario.Input, state, files []cluster.File) scenario.Input {
 	in.Files = slices.Concat(in.Files, state, files)
 	in.Inventory = nil
 	if read := in.Read; read != nil {
@@ -190,12 +195,12 @@ func withFiles(in scenario.Input, state, files []cluster.File) *scenario.Scenari
 			return read(sources, options)
 		}
 	}
-	return in.Scenario()
+	return in
 }
 
-// asRunning is [withFiles] with the values of the running cluster in place of those of the files.
+// asRunning returns the scenario of [withFiles], with the values of the running cluster in place of those of the files.
 func asRunning(in scenario.Input, state, files []cluster.File, running *scenario.Scenario) *scenario.Scenario {
-	s := withFiles(in, state, files)
+	s := withFiles(in, state, files).Scenario()
 	if len(running.Input.Files) == 0 {
 		return s
 	}

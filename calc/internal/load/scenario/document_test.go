@@ -31,3 +31,16 @@ func TestARetentionArgumentKeepsTheThroughputOfAMeasuredRow(t *testing.T) {
 		}
 	}
 }
+
+// Without a row, only the other data of disk.used says how many brokers its replicas need.
+func TestAPlanDividesItsStorageAsACommandDoes(t *testing.T) {
+	for replicas, want := range map[string]string{"3": "2TB", "4": "1500GB", "5": "1200GB"} {
+		side := func(retention string) string {
+			return `"question": "fit", "service": "aiven", "settings": {"storage": "6TB", "disk.used": "60%", "replication.factor": "` + replicas +
+				`", "retention.ms": "` + retention + `"}`
+		}
+		before, after := Load(inputWith(described(side("9d")+`, "baseline": `+described(side("7d"))), "")).PlannedChange()
+		require.NotNil(t, before, replicas)
+		assert.Equal(t, [2]string{want, want}, [2]string{before.Input.SharedDisk(), after.Input.SharedDisk()}, replicas)
+	}
+}

@@ -12,7 +12,9 @@ type reader struct {
 	in Input
 	// baseline is the scenario that a change is read for. It is nil for a request.
 	baseline *Scenario
-	keys     map[conf.Edit]string // see [Command]
+	// keepsOtherData reports that the input is a side of a plan which has all data of today's account; see [Input.addRemainder].
+	keepsOtherData bool
+	keys           map[conf.Edit]string // see [Command]
 }
 
 // Load reads the files and the settings of a request.
@@ -55,6 +57,9 @@ func (r *reader) load() *Scenario {
 	read := r.in.dropReplacedSettings()
 	r.checkDiskCount()
 	r.warnOfReplacedCells()
+	if r.keepsOtherData {
+		r.in.addRemainder(false)
+	}
 	s := r.in.Scenario()
 	s.Command = Command{settings: typed, keys: r.keys, read: read}
 	s.Command.RateOfEach, s.Command.AsTotal = r.rateOfEachTopic(typed)
@@ -120,6 +125,9 @@ func (r *reader) addFiles(files []cluster.File) {
 	r.in.readFiles()
 	if r.in.Document != plan {
 		r.in.Settings = r.readSettings(r.in.Settings, r.in.Inventory.Service)
+	}
+	if r.keepsOtherData {
+		r.in.addRemainder(false)
 	}
 }
 
