@@ -102,7 +102,10 @@ func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 		o.Removed = append(o.Removed, fmt.Sprintf("%s: topic %s is declared again without %s, so the defaults apply",
 			newFile, core.Printable(topic), textfmt.And(removed)))
 	}
-	o.keep("topic "+core.Printable(topic), slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(removed, key) }))
+	o.keep("topic "+core.Printable(topic), slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+		_, stays := t.Setting(key) // a later output of kafka-topics.sh has already replaced the earlier one
+		return !stays
+	}))
 }
 
 // Preface returns the paragraphs that must precede a text about the difference, because it may not be the one that was meant.

@@ -9,12 +9,14 @@ import (
 	"github.com/partsize/partsize/calc/internal/load/scenario/scenariotest"
 )
 
-func TestAPatchKeepsTheSettingsThatItLacks(t *testing.T) {
+func TestOnlyAPatchKeepsTheSettingsThatItLacks(t *testing.T) {
+	const listed = "Topic: orders\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: "
 	const table = "name,retention.ms,retention.bytes\norders,3600000,1000000000\n"
 	for _, c := range []struct {
 		today, added, limit string
 		kept                int
 	}{
+		{listed + "retention.ms=3600000,retention.bytes=1000000000\n", listed + "retention.ms=7200000\n", "", 0},
 		{table, "name,retention.ms\norders,7200000\n", "1000000000", 1},
 		{table, "name,retention.ms,retention.bytes\norders,7200000,2000000000\n", "2000000000", 0},
 		{table, "name,retention.ms\nclicks,7200000\n", "1000000000", 1},
