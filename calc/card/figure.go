@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/core"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/load/fields"
 	"github.com/partsize/partsize/calc/internal/load/planfile"
@@ -133,7 +132,7 @@ func (f *Figure) label(code func(key string) string) string {
 	if row, _, known := core.SettingOf(field.Key); known && !row.Own {
 		return code(oneLine(f.key))
 	}
-	words := cmp.Or(durationLabels[field.Key], brief.SettingInWords(names.WithTopic(field.Topic, field.Key)))
+	words := cmp.Or(durationLabels[field.Key], brief.SettingInWords(field.Topic, field.Key))
 	return escapeMarkdown(oneLine(textfmt.Capital(words)))
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/model/measured"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -15,6 +16,9 @@ type Assumption struct {
 	Value string `json:"value"` // the value that was used, in the form that Input.Set accepts
 	Why   string `json:"why"`   // one or more full sentences
 }
+
+// Setting returns the key without its topic. Key has the form of the JSON output, such as orders:retention.ms.
+func (a Assumption) Setting() string { return names.WithoutTopic(a.Key) }
 
 // MarkUnknown records that the source of the input does not show a setting, so the real value may differ from the
 // default. If the setting stays unset, [Scenario.Assumed] lists it with why, which is one or more full sentences.

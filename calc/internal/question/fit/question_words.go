@@ -10,7 +10,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/base/figure"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
-	"github.com/partsize/partsize/calc/internal/base/names"
 	"github.com/partsize/partsize/calc/internal/base/textfmt"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
@@ -78,7 +77,7 @@ func ListDefaults(d *brief.Draft, shown core.Input, isSpecified func(key string)
 	_, settings := retentionOf(shown)
 	for _, setting := range append(settings, "partitions", "replication.factor") {
 		key, _, _ := strings.Cut(setting, "=")
-		isListed := slices.ContainsFunc(d.Assumed, func(a core.Assumption) bool { return names.WithoutTopic(a.Key) == key })
+		isListed := slices.ContainsFunc(d.Assumed, func(a core.Assumption) bool { return a.Setting() == key })
 		if !isListed && !isSpecified(key) {
 			d.Assumed = append(slices.Clip(d.Assumed), core.Assumption{Key: key, Value: shown.Get(key), Why: "It was not specified, so the default is used."})
 		}

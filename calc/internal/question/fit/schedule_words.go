@@ -50,7 +50,7 @@ var verbs = map[string]verb{
 func topicStepInWords(w brief.Words, step core.ScheduledChange, of string) brief.Part {
 	var settings []brief.Part
 	for _, p := range step.Sets {
-		settings = append(settings, w.Say("the %s%s becomes %s", brief.SettingInWords(p.Key), of, core.Printable(brief.ValueInWords(p.Key, p.Value))))
+		settings = append(settings, w.Say("the %s%s becomes %s", brief.SettingInWords("", p.Key), of, core.Printable(brief.ValueInWords(p.Key, p.Value))))
 	}
 	switch v := verbs[step.Verb]; {
 	case settings != nil:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/goal"
@@ -34,20 +35,20 @@ var plainSettings = map[string]string{
 }
 
 // pairInWords returns a setting with its value, which may be "" or a placeholder.
-func pairInWords(key, value string) string {
-	if plain, ok := plainSettings[key+"="+value]; ok {
+func pairInWords(e conf.Edit) string {
+	if plain, ok := plainSettings[e.String()]; ok {
 		return plain
 	}
-	if isPlaceholder := value == strings.ToUpper(value) && !strings.ContainsAny(value, "0123456789"); isPlaceholder {
-		return SettingInWords(key)
+	if isPlaceholder := e.Value == strings.ToUpper(e.Value) && !strings.ContainsAny(e.Value, "0123456789"); isPlaceholder {
+		return SettingInWords(e.Topic, e.Key)
 	}
-	switch words := strings.Replace(ValueInWords(key, value), "%", " %", 1); key {
-	case "racks":
+	switch words := strings.Replace(ValueInWords(e.Key, e.Value), "%", " %", 1); {
+	case e.Is("racks"):
 		return fmt.Sprintf("%s racks", words)
-	case "plan":
+	case e.Is("plan"):
 		return fmt.Sprintf("the %s plan", words)
 	default:
-		return SettingInWords(key) + " " + words
+		return SettingInWords(e.Topic, e.Key) + " " + words
 	}
 }
 
@@ -61,33 +62,28 @@ func withoutKeys(words string) string {
 	}
 	return settingInText.ReplaceAllStringFunc(words, func(match string) string {
 		groups := settingInText.FindStringSubmatch(match)
-		before, key, value := groups[1], groups[2], strings.TrimPrefix(groups[3], "=")
-		own := names.WithoutTopic(key)
-		if isKey := value != "" || strings.Contains(own, ".") && SettingInWords(own) != own; !isKey || groups[4] != "" {
+		before, e := groups[1], conf.ReadEdit(groups[2], strings.TrimPrefix(groups[3], "="))
+		if isKey := e.Value != "" || strings.Contains(e.Key, ".") && SettingInWords("", e.Key) != e.Key; !isKey || groups[4] != "" {
 			return match
 		}
 		if startsSentence := before == ". " || before == "" && strings.HasSuffix(words, "."); startsSentence {
-			return before + textfmt.Capital(pairInWords(key, value))
+			return before + textfmt.Capital(pairInWords(e))
 		}
-		return before + pairInWords(key, value)
+		return before + pairInWords(e)
 	})
 }
 
-// SettingInWords returns the label of a key, which may name its topic, in the middle of a sentence. A key without a label stays as it is.
-func SettingInWords(key string) string {
-	topic, own, isNamed := names.CutTopic(key)
-	if !isNamed {
-		own = key
-	}
-	label := format.UsualNames(own)
-	if row, synonym, isSetting := core.SettingOf(own); isSetting && synonym == nil && label == own && !strings.HasPrefix(row.Label, "Kafka") {
+// SettingInWords returns the label of a key, with its topic if there is one, in the middle of a sentence. A key without a label stays as it is.
+func SettingInWords(topic, key string) string {
+	label := format.UsualNames(key)
+	if row, synonym, isSetting := core.SettingOf(key); isSetting && synonym == nil && label == key && !strings.HasPrefix(row.Label, "Kafka") {
 		label = strings.ToLower(row.Label[:1]) + row.Label[1:]
-	} else if option, isOption := provider.OptionOf(own); isOption && !isSetting && label == own && own != names.Throughput {
+	} else if option, isOption := provider.OptionOf(key); isOption && !isSetting && label == key && key != names.Throughput {
 		label = strings.ToLower(option.Label[:1]) + option.Label[1:]
-	} else if plain, ok := plainLabels[own]; ok {
+	} else if plain, ok := plainLabels[key]; ok {
 		label = plain
 	}
-	if isNamed {
+	if topic != "" {
 		return fmt.Sprintf("%s of %s", label, topic)
 	}
 	return label

@@ -26,7 +26,7 @@ func limit(m units.Millis) string {
 
 // assumedRetention returns the assumptions about retention.ms and retention.bytes.
 func assumedRetention(assumed []core.Assumption) []core.Assumption {
-	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return !strings.HasPrefix(settingOf(a), "retention.") })
+	return slices.DeleteFunc(slices.Clone(assumed), func(a core.Assumption) bool { return !strings.HasPrefix(a.Setting(), "retention.") })
 }
 
 // metadataSummary states the result. A result that reads as safe names the retention values that it assumes.
