@@ -44,7 +44,7 @@ func IsSetting(key string) bool {
 }
 
 // basicKeys are entered for almost every scenario, so the form does not mark them as changed.
-var basicKeys = append([]string{"partitions", "replication.factor", "brokers", "disk"}, volumeKeys...)
+var basicKeys = slices.Concat([]string(keyset.Placement), []string{"disk"}, volumeKeys)
 
 // volumeKeys say how much data a topic has. The form shows those of one scope together.
 var volumeKeys = append([]string{PerPartition, PerTopic}, keyset.Measurement...)

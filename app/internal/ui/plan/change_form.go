@@ -74,7 +74,7 @@ func (v *View) instancePairs() (pairs []pair) {
 			return append(pairs, v.usagePair(disk), v.diskGrowthPair())
 		}
 	}
-	for _, key := range []string{"brokers", "disk", view.UsedKey, view.DiskGrowth} {
+	for _, key := range diskKeys {
 		if v.isInUse(key) && !slices.Contains(keysOf(pairs), key) {
 			pairs = append(pairs, v.clusterPair(key, ""))
 		}
@@ -162,8 +162,11 @@ func (v *View) usagePair(disk pair) pair {
 // course returns an empty course if the answer has none.
 func (v *View) course() *view.Course { return cmp.Or(v.answer.Course, &view.Course{}) }
 
+// diskKeys describe the disks and how full they are.
+var diskKeys = []string{"brokers", "disk", view.UsedKey, view.DiskGrowth}
+
 // firstScreenKeys are the settings of the cluster that stand above its fold.
-var firstScreenKeys = slices.Concat([]string{"brokers", "disk", view.UsedKey, view.DiskGrowth, view.FactorKey, growthKey}, view.AllTopicsKeys)
+var firstScreenKeys = slices.Concat(diskKeys, []string{view.FactorKey, growthKey}, view.AllTopicsKeys)
 
 // foldedPairs returns the other settings of the cluster, and those for all topics.
 func (v *View) foldedPairs() []pair {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/conf/keyset"
 	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/parse/notation"
@@ -164,7 +165,7 @@ func (s *Scenario) WithNewTopics() *Scenario {
 
 // hasOnlyCounts reports whether the whole input is partitions, replicas, brokers, and log directories without a size.
 func (s *Scenario) hasOnlyCounts() bool {
-	counts := []string{"partitions", "replication.factor", "brokers", "racks", "log.dirs", "volumes"}
+	counts := append(keyset.Placement, "racks", "log.dirs", "volumes")
 	isOther := func(p conf.Edit) bool { return !slices.Contains(counts, p.Key) }
 	isTyped := len(s.Input.Files) == 0 && s.Input.Series == nil && !s.Input.hasFurtherValues && s.Input.AddDir == ""
 	return isTyped && s.Given("partitions") != nil && !slices.ContainsFunc(s.Input.Settings, isOther) && s.Offer().PathsWithoutSizes() == nil
