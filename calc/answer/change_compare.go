@@ -28,9 +28,10 @@ type comparison struct {
 
 // todaysSide is what a comparison needs of its baseline. That is only forecast, because nobody is shown its own verdict.
 type todaysSide struct {
-	disks    *fit.Cluster
-	warnings []string
-	unused   func() []string // the keys that its answer does not use
+	disks       *fit.Cluster
+	warnings    []string
+	modelLimits []string        // see [Answer.ModelLimits]
+	unused      func() []string // the keys that its answer does not use
 }
 
 // disks returns the changed disks, whose Baseline is today's.
@@ -71,6 +72,7 @@ func (both *comparison) addToday(baseline, changed *scenario.Scenario) {
 			a.Warnings = append(slices.Clip(a.Warnings), warning)
 		}
 	}
+	a.ModelLimits = slices.Concat(a.ModelLimits, both.today.modelLimits)
 	r.disks.Baseline, r.disks.ListsDisks = both.today.disks, both.change.isPlanOfFiles
 	if a.upperEnd != nil {
 		a.upperEnd.ofCluster().disks.Baseline = both.today.disks.AtWorst()
@@ -98,7 +100,7 @@ func (s *Scenario) judgeToday(ctx context.Context) (todaysSide, error) {
 			disks.AtUpperEnd = upper.ofCluster().disks
 		}
 	}
-	return todaysSide{disks: &disks, warnings: a.Warnings, unused: func() []string { return a.draft().Unused }}, ctx.Err()
+	return todaysSide{disks: &disks, warnings: a.Warnings, modelLimits: a.ModelLimits, unused: func() []string { return a.draft().Unused }}, ctx.Err()
 }
 
 // asLongAs returns today's side for the horizon of the changed one, if each has ended when its own disks are full.

@@ -26,7 +26,8 @@ func (a *Answer) leadWith(other *Answer, unless func(own, other *Answer) bool) {
 // judgedBy gives the answer about one topic the verdict of an answer about the cluster. Detail stays.
 func (a *Answer) judgedBy(all *Answer) *Answer {
 	a.leadWith(all, nil)
-	a.Status, a.Summary, a.Fullest, a.Warnings, a.details = all.Status, all.Summary, all.Fullest, all.Warnings, all.details
+	a.Status, a.Summary, a.Fullest, a.details = all.Status, all.Summary, all.Fullest, all.details
+	a.Warnings, a.ModelLimits = all.Warnings, all.ModelLimits
 	return a
 }
 

@@ -36,7 +36,7 @@ func (a *Answer) leadWithTodaysRetention(today *Answer) {
 		d.Add(brief.Entry{Rank: brief.Note, Says: value})
 	})
 	a.leadWithToday(today)
-	a.Status, a.Warnings = today.Status, today.Warnings
+	a.Status, a.Warnings, a.ModelLimits = today.Status, today.Warnings, today.ModelLimits
 }
 
 // addTodaysRetention tells a retention that was asked for what today's does to the disks.
@@ -114,7 +114,7 @@ func (a *Answer) ledByTodaysDisks(j *job, q Size) (*Answer, error) {
 		}
 	})
 	a.leadWithToday(today)
-	a.Warnings = today.Warnings
+	a.Warnings, a.ModelLimits = today.Warnings, today.ModelLimits
 	return a, nil
 }
 

@@ -111,7 +111,7 @@ func (t *terminal) commandFigure(words []string, in *cardInput) (*card.Figure, [
 	if err != nil {
 		return nil, nil, t.refuse(err, "text")
 	}
-	return figure, slices.DeleteFunc(warningsOf(figure), isLimitOfTiering), nil
+	return figure, warningsOf(figure), nil
 }
 
 // warningsOf returns each warning of a figure's cards once.

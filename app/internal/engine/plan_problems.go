@@ -8,6 +8,7 @@ import (
 
 	"github.com/partsize/partsize/app/internal/view"
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/conf"
 	"github.com/partsize/partsize/calc/link"
 )
 
@@ -51,12 +52,11 @@ func (j *job) problemsOf(invalid *answer.Invalid) (problems []view.Problem) {
 }
 
 // withRowNames rewrites the warnings about a topic's throughput, whose key the form does not show.
-func (j *job) withRowNames(warnings []string) (named []string) {
+func (j *job) withRowNames(s *answer.Scenario, warnings []string) (named []string) {
+	doubted := s.DoubtedIn(warnings)
 	for _, warning := range warnings {
-		setting, _, _ := strings.Cut(warning, "=")
-		topic, key := splitKey(setting)
-		if key == "topic.produce" && slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return r.Label() == topic }) {
-			warning = fmt.Sprintf("Write throughput of %s: %s", view.Clip(topic), view.WithoutKey(warning, key))
+		if e := doubted[warning]; e.Sets(conf.TopicProduce) && slices.ContainsFunc(j.Plan.Topics, func(r view.Row) bool { return r.Label() == e.Topic }) {
+			warning = fmt.Sprintf("Write throughput of %s: %s", view.Clip(e.Topic), view.WithoutKey(warning, e.Key))
 		}
 		named = append(named, warning)
 	}

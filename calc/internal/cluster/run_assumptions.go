@@ -184,8 +184,9 @@ func (r *runner) growing() (names []string) {
 	return names
 }
 
-// warnings names the settings that were specified and do not take effect, and any approximation.
-func (r *runner) warnings() (all []string) {
+// warnings names the settings that were specified and do not take effect, and any approximation. modelLimits are those of
+// them that every tiered topic gets.
+func (r *runner) warnings() (all, modelLimits []string) {
 	seen := map[string]bool{}
 	warn := func(key, text string) {
 		if !seen[key] {
@@ -215,13 +216,16 @@ func (r *runner) warnings() (all []string) {
 					n.Value = r.d.TopicInput(r.classes[i].topic).Get(n.Key)
 				}
 				warn(n.Key, fmt.Sprintf("%s=%s: %s", n.Key, textfmt.Clip(n.Value, 60), n.Why))
+				if n.Key == "remote.storage.enable" {
+					modelLimits = append(modelLimits, all[len(all)-1])
+				}
 			}
 		}
 	}
 	if r.grouped {
 		all = append(all, fmt.Sprintf("more than %d partitions differ in throughput or size; both are rounded by at most 0.4 %%", exactClasses))
 	}
-	return all
+	return all, modelLimits
 }
 
 // Premise returns the clause that a favourable verdict must end with: ", assuming key=value" for the

@@ -20,6 +20,7 @@ type Workload struct {
 	Preallocated  units.Bytes // of all replicas, assumed to use no space; see [SparseFiles]
 	Assumed       []core.Assumption
 	Warnings      []string
+	ModelLimits   []string // as in [Result]
 
 	maps int64 // the maximum memory maps of all replicas
 }
@@ -94,8 +95,9 @@ func WorkloadOf(r *Result) *Workload { return r.layout.runner.workload() }
 
 func (r *runner) workload() *Workload {
 	topics := slices.DeleteFunc(slices.Clone(r.topics), (*Topic).internal)
+	warnings, modelLimits := r.warnings()
 	w := &Workload{
-		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: r.warnings(),
+		Horizon: r.horizon, Span: r.span(), Preallocated: r.preallocated(), Assumed: r.topicAssumptions(), Warnings: warnings, ModelLimits: modelLimits,
 		Topics: convert(topics, func(t *Topic) WorkloadTopic { return WorkloadTopic{t.Name, t.Replication, t.classes} }),
 		Profiles: convert(r.classes, func(c class) Profile {
 			return Profile{c.scenario, nil, c.load.Bytes, c.atPeak, c.remoteSize.Bytes, c.load.Rate, c.settles, c.growing, c.addedRest, c.remoteSize}

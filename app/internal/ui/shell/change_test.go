@@ -268,6 +268,8 @@ func TestDoubtAboutAThroughputNamesItsRow(t *testing.T) {
 	t.Parallel()
 	v := withOrders(t).fill("today:disk.used=40 topics.0.topic.produce=2mb/s")
 	assert.Contains(t, v.text("notices"), "Write throughput of orders: 2mb/s is read as 2MB/s")
+	v = withOrders(t).fill("today:disk.used=40 today:topics.0.topic.produce=1mb/s topics.0.topic.produce=2MB/s")
+	assert.Contains(t, v.text("notices"), "Write throughput of orders: 1mb/s is read as 1MB/s", "today's value")
 }
 
 func TestThroughputsKeepTodaysUnitsOnAnyDisk(t *testing.T) {

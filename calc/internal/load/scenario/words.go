@@ -26,6 +26,7 @@ import (
 type words struct {
 	ignored     []IgnoredKey
 	ambiguous   []Ambiguity
+	readings    []Reading
 	averages    []string // the topics, or "" for all, whose throughput includes the daily peak
 	equalTopics int64    // topics=N, or 0
 	factors     []peakFactor
@@ -65,12 +66,27 @@ type IgnoredKey struct {
 	Applied     bool // the answer still uses its value, because it is not from a config file
 }
 
+// Reading is a setting whose value may be meant otherwise, such as 2mb/s, with the warning that says how it was read.
+type Reading struct {
+	Typed   conf.Edit
+	Warning string
+}
+
+// Readings returns those of the input, and of today's side if it is a plan with a change.
+func (s *Scenario) Readings() []Reading {
+	if today, _ := s.PlannedChange(); today != nil {
+		return slices.Concat(s.Input.words.readings, today.Input.words.readings)
+	}
+	return s.Input.words.readings
+}
+
 // noteWords records and reports what the reading of a typed setting has found.
 func (r *reader) noteWords(p conf.Edit, reading notation.Reading, service string) {
 	name := p.Key
 	if reading.Doubt != "" {
 		doubt := fmt.Sprintf("%s=%s is %s", textfmt.Shown(p.Target()), textfmt.Shown(p.Value), notation.Renamed(reading.Doubt, reading.Key, names.WithTopic(p.Topic, ""), name))
 		r.in.warn("%s", doubt)
+		r.in.words.readings = append(slices.Clip(r.in.words.readings), Reading{p, doubt})
 		r.noteAmbiguity(p, reading, doubt)
 	}
 	if name != reading.Key && reading.Key == "topic.produce" && reading.Figure.Scope == "" && strings.HasPrefix(names.Dotted(name)+".", "produce.") {

@@ -145,6 +145,7 @@ func (r *Result) simulateGroup(s *side, topics []*state, isNew bool, progress fu
 		r.growsAfter = w.Horizon
 	}
 	r.Assumed = cluster.MergeAssumptions(r.Assumed, w.Assumed)
+	r.ModelLimits = append(r.ModelLimits, w.ModelLimits...)
 	for _, warning := range w.Warnings {
 		if isNew && !slices.Contains(r.Warnings, warning) {
 			r.Warnings = append(r.Warnings, warning)

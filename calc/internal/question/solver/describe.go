@@ -122,6 +122,7 @@ func (de *describer) figures(a *search.Attempt) *Solution {
 	p := de.problem
 	w := a.Workload
 	r := newSolution(p, a, slices.Concat(p.Adjustments().Warnings, w.Warnings))
+	r.ModelLimits = w.ModelLimits
 	r.Placement = "kafka"
 	r.InternalBytes = a.Internal
 	r.SolvedFor = p.Target()

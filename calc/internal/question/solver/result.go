@@ -92,6 +92,8 @@ type Solution struct {
 	// LimitAtTraffic is the size limit of [Solution.Leading] if that is another solution, or -1 for none. Only [Solution.JSON] sets it.
 	LimitAtTraffic *units.Bytes `json:"retention_bytes_at_known_traffic"`
 
+	// ModelLimits are those of the warnings that [cluster.Result] lists so.
+	ModelLimits []string `json:"-"`
 	// Shortened has today's values of the settings that the answer lowers, as in [fit.Cut.Settings].
 	Shortened conf.Edits `json:"-"`
 	// Paused are the topics that must keep their retention until a move between log directories has ended.

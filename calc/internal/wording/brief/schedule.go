@@ -100,7 +100,7 @@ func (r *report) patterns() (all []string) {
 			if p.Sets(conf.ProduceDaily, conf.ProduceWeekly) {
 				p.Value = strings.Join(strings.FieldsFunc(p.Value, func(r rune) bool { return r == ',' || r == ' ' || r == '%' }), ", ") + "%"
 			}
-			settings = append(settings, r.setting(conf.ReadEdit(p.Key, textfmt.Clip(p.Value, 160))))
+			settings = append(settings, r.setting(conf.Edit{Key: p.Key, Value: textfmt.Clip(p.Value, 160)}))
 		}
 		if list := strings.Join(settings, "; "); pattern.Topics == "" {
 			all = append(all, fmt.Sprintf("Traffic: %s.", list))
