@@ -34,7 +34,7 @@ func onlyConfigures(in *scenario.Input, extracts []inventory.Source) bool {
 // the disks and the topics if they show none. A topic without a throughput lacks nothing else.
 func gapsOnceCompleted(s *scenario.Scenario, shown scenario.Link) []gap.Gap {
 	entered := conf.Edits{conf.Brokers.ToText(someBrokers), conf.Disk.ToText("1TB")}
-	entered = slices.DeleteFunc(slices.Clone(entered), func(p conf.Edit) bool { return shown.Shared.Get(p.Key) != "" || s.Input.Settings.Has(p.Key) })
+	entered = slices.DeleteFunc(entered, func(p conf.Edit) bool { return shown.Shared.Get(p.Key) != "" || s.Input.Settings.Has(p.Key) })
 	if !s.Input.Inventory.Measures() {
 		entered = entered.With("topic.produce", "1MB/s")
 	}

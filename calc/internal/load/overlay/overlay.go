@@ -87,7 +87,8 @@ func (o *Overlay) keep(subject string, keys []string) {
 // remove removes the settings of a topic that have one of the keys and are from the old file. Those from other files stay.
 func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 	o.Scenario = editing(o.Scenario)
-	t := &o.Scenario.Input.Inventory.Topics[slices.IndexFunc(o.Scenario.Input.Inventory.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
+	inv := o.Scenario.Input.Inventory
+	t := &inv.Topics[slices.IndexFunc(inv.Topics, func(t inventory.Topic) bool { return t.Name == topic })]
 	var removed []string
 	t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), func(v inventory.Setting) bool {
 		if v.File == oldFile && slices.Contains(keys, v.Key) {
@@ -95,7 +96,7 @@ func (o *Overlay) remove(topic string, keys []string, oldFile, newFile string) {
 		}
 		return slices.Contains(removed, v.Key)
 	})
-	o.Scenario.Input.Inventory.Warnings = slices.DeleteFunc(slices.Clone(o.Scenario.Input.Inventory.Warnings), func(n inventory.Notice) bool { // they say that the old value is used
+	inv.Warnings = slices.DeleteFunc(slices.Clone(inv.Warnings), func(n inventory.Notice) bool { // they say that the old value is used
 		return n.Kind == kafkaconf.Override && n.Subject == topic && slices.Contains(removed, n.Key)
 	})
 	if removed != nil {

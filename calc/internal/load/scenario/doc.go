@@ -22,7 +22,8 @@
 //   - Start in reader.go. notation.go and words.go read the typed settings, and named_topics.go creates their topics.
 //   - Links are in link*.go and to_link.go, and plans in document*.go and form.go. conventions.go, rules.go and stated.go have what they leave
 //     behind, and command.go what an answer may quote.
-//   - draft.go derives the scenario, and merged.go merges it. disk_used*.go find the part of disk.used that no topic explains.
+//   - draft.go derives the scenario, and merged.go merges it. A merge reads neither [Today] nor [Offer].
+//     disk_used*.go find the part of disk.used that no topic explains.
 //   - The four values are in goals.go, today*.go, input.go and offer*.go.
 //   - The views are cluster.go, topic*.go, service*.go and metadata*.go.
 //   - Disks are in disk_*.go, log_dirs.go and total_storage.go. ceiling.go finds a service's threshold, and autoscaling.go their maximum size.

@@ -53,7 +53,7 @@ func (s *Scenario) measuredSizes(oneTopic bool) map[string]*measured.Size {
 }
 
 func (s *Scenario) explainSizes(oneTopic bool) map[string]*measured.Size {
-	if !s.Today().HasMeasuredSizes() && !s.Input.hasDescription() {
+	if !s.Input.measurements(s.Goals).HasMeasuredSizes() && !s.Input.hasDescription() {
 		return nil
 	}
 	sizes := map[string]*measured.Size{}
