@@ -24,7 +24,7 @@ func (j *job) plannedChange() (c change, ok bool) {
 		return c, false
 	}
 	c = change{ctx: j.ctx, before: j.scenario.derived(before), after: j.scenario.derived(after)}
-	c.isPlanOfFiles = after.Input.Document.Baseline == nil
+	c.isPlanOfFiles = !after.Input.Planned().HasTypedToday
 	return c, true
 }
 

@@ -16,7 +16,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/model/usage"
 	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/sizing"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -212,13 +211,7 @@ func (j *job) askWithReading(r reading, q Question) (*Answer, *brief.Brief) {
 // withScheduledChanges returns the reading in which the solution of a plan has to last through its steps. Only those count that
 // can add data.
 func withScheduledChanges(s *scenario.Scenario) []reading {
-	if s.Input.Document == nil {
-		return nil
-	}
-	addsData := func(step link.Step) bool {
-		return slices.Contains([]string{"traffic", "set", "partitions", "create"}, step.Kind)
-	}
-	if !slices.ContainsFunc(link.ParseSteps(s.Input.Document.Cluster.Get(link.ClusterSteps)), addsData) {
+	if !s.Input.Planned().StepsAddData {
 		return nil
 	}
 	var w brief.Words

@@ -25,7 +25,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/question/solver"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 )
 
 // KafkaTopics is the format of [ExportTopics] that creates topics with kafka-topics.sh.
@@ -259,7 +258,7 @@ type planExport struct {
 // broker would lead the whole topic, and more partitions need more space than the answer has. The other topics wait too, because
 // a tool may delete a topic that its file lacks.
 func (p *planExport) askForPartitions(topics []scenario.StatedTopic) (asked Exported) {
-	if d := p.resolved.source.in.Input.Document; d == nil || d.Cluster.Get("spread") == "none" || p.format == export.Properties {
+	if !p.resolved.source.in.Input.Planned().ChoosesCounts || p.format == export.Properties {
 		return asked
 	}
 	var names []string
@@ -488,7 +487,7 @@ func (p *planExport) review() {
 	about(p.defaultRetention, "No retention time is set for %s. Check that the brokers' default is the one that the plan assumes.")
 	about(p.unread, "Not changed, because the config was not read: %s. Add the output of kafka-configs.sh --describe --all.")
 	assigned, scheduled := p.onlyDescribed()
-	if d := p.resolved.source.in.Input.Document; scheduled || d != nil && d.Cluster.Get(link.ClusterSteps) != "" {
+	if scheduled || p.resolved.source.in.Input.Planned().HasSteps {
 		first = append(first, "The plan's scheduled changes are not included.")
 	}
 	about(assigned, "The replica assignment of %s is not included, so Kafka chooses the brokers.")

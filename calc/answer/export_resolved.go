@@ -166,11 +166,9 @@ func (r *resolvedPlan) solved() *Scenario {
 			}
 		}
 	}
-	if d := s.in.Input.Document; d != nil { // an omitted count would otherwise follow the real brokers
-		for _, row := range d.Topics {
-			if count := r.answered[row.Label()].Get("partitions"); count != "" && len(row.Today) == 0 {
-				settings = append(settings, conf.Partitions.ToText(count).For(row.Label()))
-			}
+	for _, name := range s.in.Input.Planned().NewRows { // an omitted count would otherwise follow the real brokers
+		if count := r.answered[name].Get("partitions"); count != "" {
+			settings = append(settings, conf.Partitions.ToText(count).For(name))
 		}
 	}
 	return s.with(settings...)

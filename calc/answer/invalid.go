@@ -11,7 +11,6 @@ import (
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/inventory"
-	"github.com/partsize/partsize/calc/link"
 	"github.com/partsize/partsize/calc/report"
 	"github.com/partsize/partsize/calc/units"
 )
@@ -98,8 +97,8 @@ func (j *job) invalidCluster(err error, warnings []string, asJSON func() ([]byte
 		if p.File == scenario.FormFile {
 			one.Text = p.Text
 		}
-		if j.scenario.in.Input.FieldOfLink != nil && link.IsOption(strings.TrimRight(one.Field, ".0123456789")) && !scenario.IsStorageKey(one.Field) {
-			one.Text = fmt.Sprintf("%s: %s", one.Field, one.Text) // the text names the plan's key, which the link does not have
+		if j.scenario.in.Input.IsRenamed(one.Field) {
+			one.Text = fmt.Sprintf("%s: %s", one.Field, one.Text)
 		}
 		if i < len(j.scenario.in.Input.Problems) { // the caller's own come first
 			one.Hint = j.scenario.in.Input.Problems[i].Hint
