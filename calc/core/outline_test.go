@@ -84,6 +84,19 @@ func TestAnOutlineFollowsTheSimulation(t *testing.T) {
 	})
 }
 
+func TestAnOutlineFollowsChecksThatDeleteManySegments(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 4))
+	one := func(values ...string) string { return " " + values[random.IntN(len(values))] }
+	for range testsize.Pick(60, 300) {
+		settings := fmt.Sprintf("produce=%dkB/s segment.bytes=%dMiB horizon=12h", 200+random.IntN(20_000), 4+random.IntN(60))
+		byTime, bySize := fmt.Sprintf("retention.ms=%ds", 600+random.IntN(7200)), fmt.Sprintf("retention.bytes=%dMB", 1+random.IntN(5000))
+		settings += one(byTime, bySize, byTime+" "+bySize) + one("produce.growth=40%", "produce.daily=40,160,130,70,20,180")
+		settings += one("", "log.retention.check.interval.ms=1h", "file.delete.delay.ms=20min") + one("", "timestamp.shift=-5min", "record.value=100")
+		settings += one("", "", "backlog=3GB backlog.age=3h backlog.rate=1TiB/s", "steps=5h retention.ms=10min", "steps=5h retention.bytes=50MB")
+		assert.True(t, compareOutline(t, settings), settings)
+	}
+}
+
 func TestAnOutlineFollowsChangesOfTheRetention(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	one := func(values ...string) string { return " " + values[random.IntN(len(values))] }
