@@ -31,9 +31,18 @@ func TestALargeTrialHasTheSameSizesAndIsForgotten(t *testing.T) {
 	assert.Same(t, &kept.Profiles[0].High[0], &next.Profiles[0].High[0], "a trial reads the table")
 }
 
-// logUnder simulates one partition with some settings and a size limit, which may be "".
+const (
+	growingLog = `"produce.growth":"8%"` // from 86 GB per day at 1000 kB/s
+	tieredLog  = `"remote.storage.enable":"true"`
+)
+
+// logUnder simulates one partition with some settings and a size limit, which may be "". That of a tiered log is its local one.
 func logUnder(t require.TestingT, kBPerSecond int, settings, limit string) simulated {
-	if limit != "" {
+	switch {
+	case limit == "":
+	case strings.Contains(settings, tieredLog):
+		settings += fmt.Sprintf(`,"local.retention.bytes":%q`, limit)
+	default:
 		settings += fmt.Sprintf(`,"retention.bytes":%q`, limit)
 	}
 	d, err := Decode([]byte(describe(fmt.Sprintf(`{"name":"t","produce":"%dkB/s","settings":{"retention.ms":"1d",%s}}`, kBPerSecond, settings), "")))
@@ -44,14 +53,22 @@ func logUnder(t require.TestingT, kBPerSecond int, settings, limit string) simul
 }
 
 func TestALogBelowItsSizeLimitIsSimulatedOnce(t *testing.T) {
-	const growing = `"produce.growth":"8%"` // from 86 GB per day
-	memo.ClearAll()
-	first := logUnder(t, 1000, growing, "200GB")
-	for limit, isShared := range map[string]bool{"300GB": true, "-1": true, "": true, "50GB": false} {
-		log := logUnder(t, 1000, growing, limit)
-		assert.Equal(t, isShared, &first.high[0] == &log.high[0], limit)
-		assert.Equal(t, isShared, log.load.Bytes > 80e9, limit)
+	for _, settings := range []string{growingLog, growingLog + "," + tieredLog} {
+		memo.ClearAll()
+		first := logUnder(t, 1000, settings, "200GB")
+		for limit, isShared := range map[string]bool{"300GB": true, "-1": true, "": true, "50GB": false} {
+			log := logUnder(t, 1000, settings, limit)
+			assert.Equal(t, isShared, &first.high[0] == &log.high[0], "%s under %s", settings, limit)
+			assert.Equal(t, isShared, log.load.Bytes > 80e9, "%s under %s", settings, limit)
+		}
 	}
+}
+
+func TestALogAtItsSizeLimitIsSimulatedOnceForAnyNotation(t *testing.T) {
+	memo.ClearAll()
+	first := logUnder(t, 1000, growingLog, "50GB")
+	assert.Same(t, &first.high[0], &logUnder(t, 1000, growingLog, "50000000000").high[0])
+	assert.NotSame(t, &first.high[0], &logUnder(t, 1000, growingLog, "50000000001").high[0])
 }
 
 func TestALogDoesNotDependOnTheSizeLimitsBeforeIt(t *testing.T) {
@@ -66,8 +83,14 @@ func TestALogDoesNotDependOnTheSizeLimitsBeforeIt(t *testing.T) {
 		`"cleanup.policy":"compact,delete","record.keys":"1000000"`,
 		`"cleanup.policy":"compact,delete","record.keys":"10000","produce.growth":"8%"`,
 		`"cleanup.policy":"compact,delete","produce.daily":"50,100,150,100"`,
+		tieredLog + `,"produce.growth":"20%"`,
+		tieredLog + `,"produce.growth":"20%","local.retention.ms":"6h"`,
+		tieredLog + `,"produce.growth":"20%","local.retention.ms":"1min","remote.upload.rate":"2MB/s"`,
+		tieredLog + `,"produce.growth":"20%","retention.bytes":"10TB"`,
+		tieredLog + `,"produce.stop":"4d","segment.jitter.ms":"10min","segment.ms":"1h"`,
+		tieredLog + `,"produce.daily":"50,100,150,100","remote.log.manager.copy.max.bytes.per.second":"2MB"`,
 	}
-	testseed.CheckFew(t, 25, func(t *rapid.T) {
+	testseed.CheckFew(t, 40, func(t *rapid.T) {
 		rate, kind := rapid.IntRange(10, 2000).Draw(t, "kB/s"), rapid.SampledFrom(kinds).Draw(t, "kind")
 		memo.ClearAll()
 		peak := int64(logUnder(t, rate, kind, "").largestLog)
