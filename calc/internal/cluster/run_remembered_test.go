@@ -53,7 +53,7 @@ func logUnder(t require.TestingT, kBPerSecond int, settings, limit string) simul
 }
 
 func TestALogBelowItsSizeLimitIsSimulatedOnce(t *testing.T) {
-	for _, settings := range []string{growingLog, growingLog + "," + tieredLog} {
+	for _, settings := range []string{growingLog, growingLog + "," + tieredLog, growingLog + "," + tieredLog + `,"steps":"9d remote-down 2h"`} {
 		memo.ClearAll()
 		first := logUnder(t, 1000, settings, "200GB")
 		for limit, isShared := range map[string]bool{"300GB": true, "-1": true, "": true, "50GB": false} {
@@ -78,6 +78,7 @@ func TestALogDoesNotDependOnTheSizeLimitsBeforeIt(t *testing.T) {
 		`"produce.growth":"20%","segment.ms":"1h","overhead":"10%"`,
 		`"topic.peak":"9MB/s","segment.bytes":"100MB"`,
 		`"produce.stop":"4d"`,
+		`"produce.growth":"20%","steps":"5d retention.bytes=1GB"`,
 		`"segment.jitter.ms":"10min","segment.ms":"1h"`,
 		`"cleanup.policy":"compact","record.keys":"100000"`,
 		`"cleanup.policy":"compact,delete","record.keys":"1000000"`,
@@ -87,6 +88,8 @@ func TestALogDoesNotDependOnTheSizeLimitsBeforeIt(t *testing.T) {
 		tieredLog + `,"produce.growth":"20%","local.retention.ms":"6h"`,
 		tieredLog + `,"produce.growth":"20%","local.retention.ms":"1min","remote.upload.rate":"2MB/s"`,
 		tieredLog + `,"produce.growth":"20%","retention.bytes":"10TB"`,
+		tieredLog + `,"produce.growth":"20%","local.retention.ms":"6h","steps":"9d remote-down 12h"`,
+		tieredLog + `,"produce.daily":"50,100,150,100","local.retention.ms":"1h","steps":"2d remote-down 3d; 4d remote-up"`,
 		tieredLog + `,"produce.stop":"4d","segment.jitter.ms":"10min","segment.ms":"1h"`,
 		tieredLog + `,"produce.daily":"50,100,150,100","remote.log.manager.copy.max.bytes.per.second":"2MB"`,
 	}
