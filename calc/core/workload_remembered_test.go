@@ -6,10 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"github.com/partsize/partsize/calc/internal/base/memo"
-	"github.com/partsize/partsize/calc/internal/base/testseed"
 	"github.com/partsize/partsize/calc/units"
 )
 
@@ -33,16 +31,15 @@ func TestMostBytesDoesNotDependOnEarlierScenarios(t *testing.T) {
 		{"record.headers", "10:200"}, {"linger.ms", "50"}, {"backlog", "900GB"}, {"partitions", "3", "skew", "zipf"}, {"partition.size", "1GB"},
 		{"steps", "100d retention.ms=1d"}, {"burst.rate", "9MB/s", "burst.for", "1h", "burst.every", "2d"},
 	}
-	testseed.CheckTimes(t, 60, func(t *rapid.T) {
-		common := slices.Concat(growingForAYear, rapid.SampledFrom(changes).Draw(t, "common"))
-		earlier := scenario(t, common...)
-		own := scenario(t, slices.Concat(common, rapid.SampledFrom(changes).Draw(t, "own"))...)
-		plain := own
-		plain.work = new(*own.work)
-		plain.work.runCache = nil
-		for _, window := range []units.Millis{units.Minute, 7 * units.Day, 400 * units.Day} {
-			earlier.MostBytes(window)
-			require.Equal(t, plain.MostBytes(window), own.MostBytes(window), window)
+	for _, base := range [][]string{nil, {"produce.weekly", "120,120,120,120,120,50,0"}, {"producers", "50"}} {
+		for _, change := range changes {
+			own := scenario(t, slices.Concat(growingForAYear, base, change)...) // the earlier scenarios have left their runs
+			plain := own
+			plain.work = new(*own.work)
+			plain.work.runCache = nil
+			for _, window := range []units.Millis{units.Minute, 7 * units.Day, 400 * units.Day} {
+				require.Equal(t, plain.MostBytes(window), own.MostBytes(window), "%s of %v %v", window, base, change)
+			}
 		}
-	})
+	}
 }
