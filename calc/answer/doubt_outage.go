@@ -18,27 +18,38 @@ import (
 
 const toleratedOutage = "remote.outage.tolerated"
 
-// outageStep returns the step for a user who has set remote.outage.tolerated to leave room on the disks. The simulation reads that key only
-// for the retention of __remote_log_metadata. A remote-down step is what counts for the disks.
-func (j *job) outageStep() (step conf.Edit, start, length units.Millis) {
+// outageSteps returns the steps for a user who has set remote.outage.tolerated to leave room on the disks. The simulation reads that key
+// only for the retention of __remote_log_metadata. A remote-down step is what counts for the disks. An outage reaches all tiered topics, so
+// it has the longest time that one of them tolerates. length is 0 without steps.
+func (j *job) outageSteps() (steps conf.Edits, start, length units.Millis) {
 	if j.scenario.in.Input.OutageSparesDisks || j.scenario.in.Given(toleratedOutage) == nil || j.scenario.in.Given("steps") != nil { // a further value of steps would replace the user's
-		return step, 0, 0
+		return nil, 0, 0
 	}
 	all := j.scenario.in.Described(scenario.Plan{})
-	tiered := slices.IndexFunc(all.Topics, func(t cluster.Topic) bool { return cluster.LogOf(all, &t).RemoteStorage })
-	if tiered < 0 {
-		return step, 0, 0
+	var tiered []string
+	grows := false
+	for i := range all.Topics {
+		if t := &all.Topics[i]; cluster.LogOf(all, t).RemoteStorage {
+			in := all.TopicInput(t)
+			tiered, grows = append(tiered, t.Name), grows || in.Has(conf.ProduceGrowth)
+			length = max(length, in.Value(conf.RemoteOutageTolerated))
+		}
 	}
-	in := all.TopicInput(&all.Topics[tiered])
-	length = in.Value(conf.RemoteOutageTolerated)
-	if length <= 0 || length > cluster.PlannedTime {
-		return step, 0, 0
+	if length == 0 || length > cluster.PlannedTime {
+		return nil, 0, 0
 	}
 	start = 2 * units.Day
-	if in.Has(conf.ProduceGrowth) { // the last outage is the worst
+	if grows { // the last outage is the worst
 		start = max(start, all.Horizon-length)
 	}
-	return conf.Steps.To(fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())), start, length //text:no
+	step := conf.Steps.To(fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())) //text:no
+	if len(tiered) == len(all.Topics) {
+		return conf.Edits{step}, start, length
+	}
+	for _, name := range tiered { // the step is invalid for any other topic
+		steps = append(steps, step.For(name))
+	}
+	return steps, start, length
 }
 
 // weighOutageOfSolution adds the solution without room for the tolerated outage to one that has that room.
@@ -70,16 +81,18 @@ func noteToleratedOutage(d *brief.Draft, j *job, q Question) {
 // addToleratedOutage adds what the tolerated outage does to the disks. It decides the status if that is worse than without an outage.
 func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	j, q = j.afterChange(q)
-	step, start, length := j.outageStep()
+	steps, start, length := j.outageSteps()
 	if length == 0 {
 		return
 	}
-	withOutage := j.answerWith(q, step)
+	withOutage := j.answerWith(q, steps...)
 	if withOutage != nil {
 		d.Unused = slices.DeleteFunc(slices.Clone(d.Unused), func(key string) bool { return key == toleratedOutage })
 	}
 	entry := brief.Entry{Rank: brief.Doubt}
-	entry.Next = []brief.Step{{Type: quote.Shell(brief.AsTyped(step)), For: "count the outage"}}
+	if len(steps) == 1 { // one for each of many topics would fill the screen
+		entry.Next = []brief.Step{{Type: quote.Shell(brief.AsTyped(steps...)), For: "count the outage"}}
+	}
 	result := withOutage.mainFact()
 	if result == nil {
 		d.Add(entry)
@@ -103,7 +116,7 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 		d.Sum = counted.Sum
 	}
 	needed := d.Limit.Disk(dir.Peak)
-	if fix, found := j.diskForOutage(d, q, step, needed, dir.Size); found {
+	if fix, found := j.diskForOutage(d, q, steps, needed, dir.Size); found {
 		entry.Fixes = []brief.Fix{fix}
 	} else {
 		entry.Says = d.Words().Say("to stay below %s during an outage of %s, each disk needs %s", d.Limit, length, d.Units.Up(needed))
@@ -111,15 +124,15 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	d.Add(entry)
 }
 
-// diskForOutage returns the fix that enlarges each log directory from its size to the needed one, if the outage of a step then fits.
-func (j *job) diskForOutage(d *brief.Draft, q Question, step conf.Edit, needed, size units.Bytes) (_ brief.Fix, found bool) {
+// diskForOutage returns the fix that enlarges each log directory from its size to the needed one, if the outage of some steps then fits.
+func (j *job) diskForOutage(d *brief.Draft, q Question, steps conf.Edits, needed, size units.Bytes) (_ brief.Fix, found bool) {
 	disks := fit.Disks{Scenario: j.scenario.in, Cluster: cluster.BrokersOf(j.scenario.in.Described(scenario.Plan{})), Units: d.Units}
 	perBroker := units.Bytes(intmath.MulDivUp(int64(disks.Cluster.Disk()), int64(needed), int64(size)))
 	if !j.scenario.in.Offer().SellsDisk(perBroker) {
 		return brief.Fix{}, false
 	}
 	settings := disks.AtLeast(perBroker)
-	larger := j.answerWith(q, append(settings, step)...)
+	larger := j.answerWith(q, slices.Concat(settings, steps)...)
 	if larger == nil || larger.Fullest == nil || d.Limit.Status(larger.Fullest.Peak, larger.Fullest.Size) != brief.OK {
 		return brief.Fix{}, false
 	}

@@ -1,12 +1,14 @@
 package answer_test
 
 import (
+	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/partsize/partsize/calc/answer"
+	"github.com/partsize/partsize/calc/internal/base/testsize"
 	"github.com/partsize/partsize/calc/sizing"
 )
 
@@ -51,4 +53,30 @@ func TestASolvedValueHasRoomForTheToleratedOutage(t *testing.T) {
 	}
 	s := load(strings.Replace(tieredWithOutage, "local.retention=1d", "remote.outage.tolerated=3d disk=700GB", 1))
 	assert.Equal(t, "fails", ask(t, s, answer.Size{For: sizing.Retention}).Brief().Status, "no local retention makes room for the outage")
+}
+
+// The outage stops the uploads of every tiered topic, whichever of them names it, and whatever else is on the disks.
+func TestAToleratedOutageCountsBesideAnyOtherTopic(t *testing.T) {
+	t.Parallel()
+	draw := rand.New(rand.NewPCG(2027, 1))
+	for range testsize.Draws(4, 12) {
+		topics := []string{
+			"logs:throughput=6MB/s logs:remote.storage.enable=true logs:local.retention.ms=6h",
+			"audit:throughput=4MB/s audit:remote.storage.enable=true audit:local.retention.ms=6h",
+			[]string{"orders:throughput=100kB/s", "users:cleanup.policy=compact users:throughput=1kB/s users:topic.keys=1000"}[draw.IntN(2)],
+		}
+		draw.Shuffle(len(topics), func(a, b int) { topics[a], topics[b] = topics[b], topics[a] })
+		plain := "brokers=3 replicas=3 partitions=6 retention=7d " + strings.Join(topics, " ")
+		tolerant := plain + " " + []string{"", "logs:", "audit:"}[draw.IntN(3)] + "remote.outage.tolerated=2d"
+
+		// 10 MB/s for 2 days are 1.73 TB on each broker. The outage of either topic alone would fit on 1.6 TB.
+		for disk, status := range map[string]string{" disk=1.6TB": "fails", " disk=3TB": "ok"} {
+			b := ask(t, load(tolerant+disk), answer.Cluster{}).Brief()
+			assert.Equal(t, status, b.Status, tolerant+disk)
+			assert.Empty(t, b.Unused, tolerant+disk)
+			assert.Equal(t, "ok", ask(t, load(plain+disk), answer.Cluster{}).Brief().Status, plain+disk)
+		}
+		solved := ask(t, load(tolerant), answer.Size{}).Detail.(*sizing.Result)
+		assert.InEpsilon(t, 1.728e12/0.8, float64(*solved.DiskBytes), 0.05, tolerant)
+	}
 }
