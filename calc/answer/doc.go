@@ -40,7 +40,8 @@ package answer
 //   - The pass judge: forecast.go, gaps*.go and draft.go. judge*.go choose whose verdict leads, and lead.go applies that choice.
 //   - The pass check: check.go, doubts.go with the list, and doubt_*.go. account.go names the input that no figure has.
 //   - The pass compare: sides.go, change.go and change_compare.go.
-//   - The pass advise is a method of each question. again.go simulates a fix or a doubt, and comparer.go compares a fix.
+//   - The pass advise is a method of each question that compares or places logs. The others find their own fixes.
+//     again.go simulates a fix or a doubt, and comparer.go compares a fix.
 //   - The pass rank: rank*.go.
 //   - Exports: export.go and export_selected.go for one topic, export_whole.go for a comparison of all, and export_plan.go for a plan.
 //     The other export_*.go serve these.

@@ -38,6 +38,7 @@ type compareResult struct {
 
 // clusterResult is the result of a [Cluster]. In a comparison, it is the changed side, and disks.Baseline is today's.
 type clusterResult struct {
+	input   *scenario.Cluster
 	logDirs *cluster.Result
 	disks   *fit.Cluster
 	draft   func() brief.Draft // of the disks alone, before any gap or doubt; the pass advise adds the fixes
