@@ -15,7 +15,7 @@ import (
 )
 
 // MetadataCheck checks the retention of __remote_log_metadata against tiered topics. It is immutable, and only
-// [NewMetadataCheck] creates one.
+// [NewMetadataCheckWith] creates one.
 type MetadataCheck struct {
 	topics  []TieredTopic
 	config  MetadataConfig

@@ -11,6 +11,10 @@
 // several batches can arrive in one millisecond. Batches with different sizes or decreasing timestamps are appended one
 // by one. Property tests compare both paths with an independent batch-by-batch oracle.
 //
+// Two shortcuts repeat the rules of rolls and retention, so each must support a new rule or decline it. fastforward.go
+// skips whole segments of a steady log, exactly. outline.go serves a survey, which needs only the extremes, and may be off
+// by an entry or two of a time index. Tests compare both with stepping.
+//
 // The package takes resolved settings and does not validate them. Package core builds a plan from Kafka's configuration
 // keys and a workload.
 package sim

@@ -19,7 +19,7 @@ import "github.com/partsize/partsize/calc/internal/base/intmath"
 // stepping. Function calls are expensive in WebAssembly, and stepping makes about sixty per segment. So the common path
 // makes few, and leaves rare work to methods that are not inlined.
 //
-// If you change one of those rules, change it here too, or make canFastForward decline it.
+// If you change one of those rules, change it here too, or make canFastForward decline it. The same goes for [outline].
 // TestFastForwardChangesNothing compares the result with stepping.
 func (r *runner) fastForward(stop Millis, cut bool) bool {
 	w, s := &r.steadyState, r.sim

@@ -28,7 +28,7 @@ type PlanTab struct {
 	planInput
 
 	// Solved are the fields of the plan that show the solution, with their texts. Counts are the partition counts that the
-	// answer assumes. The view sets both.
+	// answer assumes. Both are copied from the last answer.
 	Solved, Counts view.Pairs
 	// RowsVersion changes whenever the plan's rows may have got other indexes.
 	RowsVersion int

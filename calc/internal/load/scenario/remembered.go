@@ -16,7 +16,8 @@ import (
 // edits the change.
 
 // Identity is shared by scenarios with the same input. The zero Identity matches none, and a new scenario has that, so an edit can only
-// lose remembered work.
+// lose remembered work. A copy of the struct keeps it, and so may differ only in flags that no remembered result depends on, or that its
+// key has.
 type Identity string
 
 // mostRememberedValues limits the settings and the measured replicas of a side of today. The work on a snapshot of that size takes about
