@@ -109,9 +109,10 @@ func overriddenChanges(s *scenario.Scenario) (all []override, isWhole bool) {
 func overrideOf(s *scenario.Scenario, p conf.Edit) (o override, isOverridden bool) {
 	topic, key := p.Topic, p.Key
 	row, _, _ := core.SettingOf(key)
-	value, _ := core.InputOf(conf.Edits{p.For("")}).KafkaValue(row.Key)
-	if ms, err := units.ParseMillis(value); err == nil && row.Kind == core.KindDuration {
-		value = ms.Text()
+	changed := core.InputOf(conf.Edits{p.For("")})
+	value, isValid := changed.KafkaValue(row.Key)
+	if time, isTime := conf.IDOf(row.Key).(conf.Key[units.Millis]); isTime && isValid && changed.Value(time) >= 0 {
+		value = changed.Value(time).Text()
 	}
 	instead := conf.Edit{Topic: topic, Key: row.Key, Value: value}
 	d, only := s.Described(scenario.Plan{}), cmp.Or(topic, s.Input.Selected)
