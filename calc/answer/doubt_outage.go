@@ -5,12 +5,14 @@ import (
 	"slices"
 
 	"github.com/partsize/partsize/calc/conf"
+	"github.com/partsize/partsize/calc/core"
 	"github.com/partsize/partsize/calc/internal/base/format"
 	"github.com/partsize/partsize/calc/internal/base/intmath"
 	"github.com/partsize/partsize/calc/internal/cluster"
 	"github.com/partsize/partsize/calc/internal/load/metadatarisk"
 	"github.com/partsize/partsize/calc/internal/load/scenario"
 	"github.com/partsize/partsize/calc/internal/markup/quote"
+	"github.com/partsize/partsize/calc/internal/parse/gap"
 	"github.com/partsize/partsize/calc/internal/question/fit"
 	"github.com/partsize/partsize/calc/internal/wording/brief"
 	"github.com/partsize/partsize/calc/units"
@@ -18,38 +20,61 @@ import (
 
 const toleratedOutage = "remote.outage.tolerated"
 
-// outageSteps returns the steps for a user who has set remote.outage.tolerated to leave room on the disks. The simulation reads that key
-// only for the retention of __remote_log_metadata. A remote-down step is what counts for the disks. An outage reaches all tiered topics, so
-// it has the longest time that one of them tolerates. length is 0 without steps.
-func (j *job) outageSteps() (steps conf.Edits, start, length units.Millis) {
-	if j.scenario.in.Input.OutageSparesDisks || j.scenario.in.Given(toleratedOutage) == nil || j.scenario.in.Given("steps") != nil { // a further value of steps would replace the user's
-		return nil, 0, 0
+// outage is the outage of remote storage that a user wants room for on the disks. It reaches all tiered topics.
+type outage struct {
+	topics        []string
+	isOfAll       bool // no topic is without tiering
+	start, length units.Millis
+	isScheduled   bool // the user's own steps have an outage
+}
+
+// outageToPlanFor returns the longest outage that a tiered topic tolerates. Its length is 0 if there is none.
+func (j *job) outageToPlanFor() (o outage) {
+	if j.scenario.in.Input.OutageSparesDisks || j.scenario.in.Given(toleratedOutage) == nil {
+		return outage{}
 	}
 	all := j.scenario.in.Described(scenario.Plan{})
-	var tiered []string
 	grows := false
 	for i := range all.Topics {
 		if t := &all.Topics[i]; cluster.LogOf(all, t).RemoteStorage {
 			in := all.TopicInput(t)
-			tiered, grows = append(tiered, t.Name), grows || in.Has(conf.ProduceGrowth)
-			length = max(length, in.Value(conf.RemoteOutageTolerated))
+			o.topics, o.length = append(o.topics, t.Name), max(o.length, in.Value(conf.RemoteOutageTolerated))
+			o.isScheduled = o.isScheduled || core.GivenOutages(in.Text(conf.Steps)) != nil
+			grows = grows || in.Has(conf.ProduceGrowth)
 		}
 	}
-	if length == 0 || length > cluster.PlannedTime {
+	if o.length > cluster.PlannedTime {
+		return outage{}
+	}
+	o.isOfAll, o.start = len(o.topics) == len(all.Topics), 2*units.Day
+	if grows { // the last outage is the worst
+		o.start = max(o.start, all.Horizon-o.length)
+	}
+	return o
+}
+
+// outageSteps returns the steps that simulate the tolerated outage, because the simulation reads that key only for the retention of
+// __remote_log_metadata. length is 0 without such steps.
+func (j *job) outageSteps() (steps conf.Edits, start, length units.Millis) {
+	o := j.outageToPlanFor()
+	if o.length == 0 || j.scenario.in.Given("steps") != nil { // a further value of steps would replace the user's
 		return nil, 0, 0
 	}
-	start = 2 * units.Day
-	if grows { // the last outage is the worst
-		start = max(start, all.Horizon-length)
+	step := conf.Steps.To(fmt.Sprintf("%s remote-down %s", o.start.Text(), o.length.Text())) //text:no
+	if o.isOfAll {
+		return conf.Edits{step}, o.start, o.length
 	}
-	step := conf.Steps.To(fmt.Sprintf("%s remote-down %s", start.Text(), length.Text())) //text:no
-	if len(tiered) == len(all.Topics) {
-		return conf.Edits{step}, start, length
-	}
-	for _, name := range tiered { // the step is invalid for any other topic
+	for _, name := range o.topics { // the step is invalid for any other topic
 		steps = append(steps, step.For(name))
 	}
-	return steps, start, length
+	return steps, o.start, o.length
+}
+
+// askForOutageStep asks a user with steps when the tolerated outage begins. One of them may raise the traffic, so no day is a safe guess.
+func askForOutageStep(d *brief.Draft, j *job) {
+	if o := j.outageToPlanFor(); o.length > 0 && !o.isScheduled {
+		d.Gaps = append(d.Gaps, gap.Gap{Missing: "the day of the tolerated outage", Next: gap.Advise("a remote-down step"), About: gap.Usage})
+	}
 }
 
 // weighOutageOfSolution adds the solution without room for the tolerated outage to one that has that room.
@@ -83,6 +108,7 @@ func addToleratedOutage(d *brief.Draft, j *job, q Question) {
 	j, q = j.afterChange(q)
 	steps, start, length := j.outageSteps()
 	if length == 0 {
+		askForOutageStep(d, j)
 		return
 	}
 	withOutage := j.answerWith(q, steps...)

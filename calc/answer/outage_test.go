@@ -80,3 +80,23 @@ func TestAToleratedOutageCountsBesideAnyOtherTopic(t *testing.T) {
 		assert.InEpsilon(t, 1.728e12/0.8, float64(*solved.DiskBytes), 0.05, tolerant)
 	}
 }
+
+// A step may raise the traffic, so only the user can say when the outage would be worst.
+func TestAToleratedOutageThatTheStepsLackIsNoAllClear(t *testing.T) {
+	t.Parallel()
+	const other, down = "5d segment.ms=1h", "; 6d remote-down 3d"
+	for _, c := range []struct{ tolerated, steps, status string }{
+		{"remote.outage.tolerated=3d", other, "unknown"},
+		{"remote.outage.tolerated=3d", other + down, "ok"},
+		{"", other, "ok"},
+	} {
+		for name, q := range map[string]answer.Question{"cluster": answer.Cluster{}, "simulate": answer.Partition{}, "size": answer.Size{}} {
+			settings := append(strings.Fields(tieredWithOutage+c.tolerated), "steps="+c.steps)
+			if name != "size" {
+				settings = append(settings, "disk=2TB")
+			}
+			b := ask(t, answer.Load(answer.InputOf(settings...)), q).Brief()
+			assert.Equal(t, c.status, b.Status, "%s %v: %s", name, c, b.Headline)
+		}
+	}
+}
